@@ -98,15 +98,16 @@ class PublicCallsIT {
         \r
         """;
     // These are masked frames of RFC 6455, section 5.2. A mask of zeroes changes nothing.
-    var call = Bytes.fromHex("81fe%04x00000000".formatted(LARGE.length()));
+    var header = Bytes.fromHex("81fe%04x00000000".formatted(LARGE.length()));
+    var call = header.concat(Bytes.of(LARGE.getBytes(UTF_8)));
     var pong = Bytes.fromHex("8a8000000000");
     try (var socket = askWithoutReading(upgrade)) {
       var out = socket.getOutputStream();
-      for (var i = 0; i < 5; i++) {
-        out.write(call.concat(Bytes.of(LARGE.getBytes(UTF_8))).toArray());
-      }
-
+      // One response is below the limit, so its bytes stay buffered until the test has seen them.
+      out.write(call.toArray());
       await().atMost(TIMEOUT).until(() -> readers.unsentBytes() > 0);
+
+      out.write(call.concat(call).concat(call).concat(call).toArray());
       await()
           .atMost(TIMEOUT)
           .untilAsserted(() -> assertThatIOException().isThrownBy(() -> out.write(pong.toArray())));
