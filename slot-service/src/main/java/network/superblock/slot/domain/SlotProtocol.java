@@ -246,8 +246,7 @@ final class SlotProtocol {
 
   /**
    * Returns an {@code XtsOverdue} record for each rollup that has failed to include committed xTs
-   * for too many slots. See docs/spec/publisher.md, "A rollup that stays away with outstanding
-   * xTs".
+   * for too many slots. See docs/spec/publisher.md, "Absent rollups".
    */
   private List<XtsOverdue> overdue(LedgerState ledger) {
     var overdue = new ArrayList<XtsOverdue>();

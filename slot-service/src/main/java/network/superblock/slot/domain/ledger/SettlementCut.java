@@ -51,8 +51,8 @@ public final class SettlementCut {
 
   /**
    * Lists the rollup pairs whose mailbox roots need not match in this superblock, because one of
-   * the two has not included their shared xTs in time. See docs/spec/publisher.md, "A rollup that
-   * stays away with outstanding xTs".
+   * the two has not included their shared xTs in time. See docs/spec/publisher.md, "Absent
+   * rollups".
    */
   private static SortedSet<ChainPair> pairsOfAbsent(
       LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due, int maxMissedSeals) {

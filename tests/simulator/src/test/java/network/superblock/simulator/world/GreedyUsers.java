@@ -80,7 +80,7 @@ final class GreedyUsers {
 
   /**
    * While faults last, the mempool holds a call of the coordinator, so the client's own block is
-   * never fit. No block removes that call: see docs/policy/pool.md, "What users can still delay".
+   * never fit. No block removes that call: see docs/policy/pool.md, "Slow transactions".
    */
   void leakCoordinatorCalls(Rollup rollup) {
     afterEachBlock(rollup, _ -> rollup.client().leakCoordinatorCall());
