@@ -147,8 +147,10 @@ class QueueAlertsIT {
     metrics.scrapeAndHold();
     metrics.expectAmong(aboutA);
 
+    // The first failure creates the counter, so it has a rate only from the second one, a minute
+    // later. The alert then waits for five minutes.
     var wallet = new Wallet(9_002);
-    for (var seconds = 0; seconds < 360; seconds += 5) {
+    for (var seconds = 0; seconds < 420; seconds += 5) {
       if (seconds % 60 == 0) {
         scene.submit(wallet.xt(A, B));
       }
