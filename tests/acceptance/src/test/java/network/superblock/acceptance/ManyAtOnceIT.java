@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -142,8 +143,12 @@ class ManyAtOnceIT {
 
   @Test
   void tokensConserveOverTheChainsInEverySuperblock() {
-    var holders = new ArrayList<>(Accounts.users());
+    var holders = new TreeSet<>(Accounts.users());
     holders.add(Accounts.owner().address());
+    // Earlier tests on the shared network may have sold tokens to pools and reserves.
+    for (var rollup : network.bothRollups()) {
+      holders.addAll(rollup.tokenRecipients(heads.getLast().of(rollup.chain())));
+    }
     var expected = supply(heads.get(superblocksBefore));
     for (var n = superblocksBefore; n < heads.size(); n++) {
       var head = heads.get(n);

@@ -1,8 +1,11 @@
 package network.superblock.acceptance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -88,6 +91,21 @@ final class RollupView {
 
   BigInteger tokens(Address account, long block) {
     return read(CONTRACTS.token(), TokenContract.balanceOf(account), block);
+  }
+
+  /** Returns every account that a transfer has given tokens to, up to the given block. */
+  List<Address> tokenRecipients(long block) {
+    var transfer = hashOf(Bytes.of("Transfer(address,address,uint256)".getBytes(UTF_8)));
+    var filter =
+        Map.of(
+            "address", CONTRACTS.token().toString(),
+            "topics", List.of(transfer.toString()),
+            "fromBlock", "0x0",
+            "toBlock", NodeClient.at(block).getValue());
+    return node.call("eth_getLogs", filter)
+        .valueStream()
+        .map(log -> Address.fromHex("0x" + log.get("topics").get(2).asString().substring(26)))
+        .toList();
   }
 
   <R> R read(Address contract, ContractCall<R> call, long block) {

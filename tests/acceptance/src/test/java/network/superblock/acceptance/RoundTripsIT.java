@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.TokenContract;
@@ -67,8 +68,14 @@ class RoundTripsIT {
     var bridge = BridgeContract.address(ChainSetup.ON_ROLLUPS.mailbox());
     var move = BridgeContract.send(B, TOKEN, BigInteger.ONE, USER);
     var order = new UnsignedOrder(A, USER, TOKEN, BigInteger.ONE, bridge, move, null);
+    // A token's first transfer needs one more simulation, because it also deploys the wrapper.
+    var approve = UnsignedCall.of(USER, TOKEN, TokenContract.approve(bridge, BigInteger.ONE));
+    var leg = new UnsignedLeg(A, List.of(approve, UnsignedCall.of(USER, bridge, move)));
+    var first = new UnsignedXt(List.of(leg), null, USER);
+    var signer = TestDevnet.signerOf(Accounts.user(4)).allowingUnsafeAlone();
+    network.finalized(client.send(first, signer));
 
-    assertAtMost(new Work(6, 22), () -> client.relayer().quote(order));
+    assertAtMost(new Work(5, 20), () -> client.relayer().quote(order));
   }
 
   /** The xT is refused for its funds, so that no planning mixes with the calls of its admission. */
