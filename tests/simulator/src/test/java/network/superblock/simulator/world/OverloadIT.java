@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.DoubleStream;
+import java.util.stream.LongStream;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
@@ -22,6 +23,7 @@ class OverloadIT {
 
   /**
    * The capacity is the largest bundle that such a machine plans and commits in one block of 1 s.
+   * Jitter changes the result of a single short run by a sixth, so each load runs with eight seeds.
    */
   @ParameterizedTest(name = "{0}")
   @CsvSource({
@@ -39,16 +41,16 @@ class OverloadIT {
       int verifyPerLeg,
       int kafka,
       int capacity) {
+    var clients = new ExecutionTime(build, perLeg);
+    var verifyingClients = new ExecutionTime(verify, verifyPerLeg);
     var commits =
         DoubleStream.of(0.7, 1, 3)
             .map(share ->
-                new Load(
-                        1,
-                        new ExecutionTime(build, perLeg),
-                        new ExecutionTime(verify, verifyPerLeg),
-                        kafka)
-                    .offering(XtKind.BRIDGE, share * capacity)
-                    .run())
+                LongStream.rangeClosed(1, 8)
+                    .mapToObj(seed -> new Load(seed, clients, verifyingClients, kafka))
+                    .mapToDouble(load -> load.offering(XtKind.BRIDGE, share * capacity).run())
+                    .average()
+                    .orElseThrow())
             .toArray();
 
     var peak = DoubleStream.of(commits).max().orElseThrow();

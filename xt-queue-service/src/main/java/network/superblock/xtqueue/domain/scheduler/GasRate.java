@@ -30,6 +30,12 @@ final class GasRate {
 
   private static final long STEP_PER_MILLISECOND = 2_000;
 
+  /**
+   * The most that a decision counts as late, in milliseconds. A vote that misses its block is
+   * repeated a whole block later, even if only network jitter made it miss.
+   */
+  private static final long MAX_LATENESS = 600;
+
   /** A block that is made within this time after its timestamp does not count as late. */
   private static final Duration USUAL_DELAY = Duration.ofMillis(100);
 
@@ -43,7 +49,10 @@ final class GasRate {
   /** The last committed attempt, until its block has been made. */
   private Optional<Attempt> awaitingBlock = Optional.empty();
 
-  /** How late the last block with committed xTs was made. */
+  /** How long after its block's due time the last commit arrived, or zero if it was on time. */
+  private Duration decisionDelay = Duration.ZERO;
+
+  /** How late the last block with committed xTs was made, beyond its wait for the decision. */
   private Duration blockDelay = Duration.ZERO;
 
   /** Returns a bundle's gas budget: what can be voted on in this time and fits in the blocks. */
@@ -80,7 +89,9 @@ final class GasRate {
 
     hasGrown = true;
     awaitingBlock = Optional.of(attempt);
-    var unused = Math.clamp(Duration.between(now, attempt.dueAt()).toMillis(), -1_000, 1_000);
+    var unused =
+        Math.clamp(Duration.between(now, attempt.dueAt()).toMillis(), -MAX_LATENESS, 1_000);
+    decisionDelay = Duration.ofMillis(Math.max(0, -unused));
     var needsMore = attempt.isFull() || (unused > 0 && gasPerSecond < INITIAL_RATE);
     var step = needsMore ? STEP + STEP_PER_MILLISECOND * unused : 0;
     // A decision after the block's due time shows that the bundle was not too small.
@@ -93,12 +104,14 @@ final class GasRate {
 
   /**
    * Learns from the block of the last commit, which executes the bundle again. If that block was
-   * late, lowers the estimate in proportion, by at most half.
+   * late, lowers the estimate in proportion, by at most half. The time that the block waited for a
+   * late decision is excluded, because {@link #grow} has already accounted for it.
    */
   void blockMade(Duration delay) {
     awaitingBlock.ifPresent(attempt -> {
       var time = attempt.time().toMillis();
-      blockDelay = Duration.ofMillis(Math.clamp(delay.minus(USUAL_DELAY).toMillis(), 0, time));
+      var excess = delay.minus(USUAL_DELAY).minus(decisionDelay);
+      blockDelay = Duration.ofMillis(Math.clamp(excess.toMillis(), 0, time));
       gasPerSecond = gasPerSecond * time / (time + blockDelay.toMillis());
     });
     awaitingBlock = Optional.empty();

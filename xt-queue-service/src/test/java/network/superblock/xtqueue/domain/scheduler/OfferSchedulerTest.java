@@ -349,7 +349,7 @@ class OfferSchedulerTest {
   void lateCommitsShrinkABundleButDoNotMakeXtsRunAlone() {
     IntStream.range(0, 200).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
     var sizes = new ArrayList<Integer>();
-    for (var i = 0; i < 12; i++) {
+    for (var i = 0; i < 18; i++) {
       var offer = scene.offer();
       sizes.add(offer.bundle().size());
       scene.pass(2_500);
@@ -357,7 +357,7 @@ class OfferSchedulerTest {
       scene.nextBlock();
     }
 
-    assertThat(sizes).containsExactly(12, 11, 10, 8, 7, 5, 4, 3, 2, 2, 2, 2);
+    assertThat(sizes).containsExactly(12, 12, 11, 10, 9, 9, 8, 7, 6, 5, 5, 4, 3, 3, 2, 2, 2, 2);
   }
 
   @Test
@@ -461,6 +461,21 @@ class OfferSchedulerTest {
     scene.nextBlock();
 
     assertThat(scene.offer().bundle().size()).isBetween(least, most);
+  }
+
+  @Test
+  void aBlockThatOnlyWaitedForALateDecisionDoesNotShrinkTheBundleAgain() {
+    IntStream.range(0, 100).forEach(_ -> scene.submit(GOOD, ASKING, 200_000, B));
+    var block = ToyRollups.blockAt(scene.now);
+    var first = scene.offer();
+    scene.pass(1_400);
+    scene.commit(first, block.parent());
+    var late = block.withTimes(Duration.ZERO, Duration.ZERO);
+    List.of(SchedulerScene.A, B)
+        .forEach(chain -> scene.scheduler.announced(chain, late, scene.now, scene.now));
+    scene.nextBlock();
+
+    assertThat(scene.offer().bundle().size()).isGreaterThan(first.bundle().size() * 9 / 10);
   }
 
   @Test

@@ -221,7 +221,10 @@ final class SchedulerScene implements OfferScheduler.Store {
   }
 
   void commit(XtOffer offer) {
-    var parent = ToyRollups.blockAt(now).parent();
+    commit(offer, ToyRollups.blockAt(now).parent());
+  }
+
+  void commit(XtOffer offer, BlockRef parent) {
     var candidate = new CandidateRef(parent.number().next(), Hash32.ZERO, parent.hash());
     var ballot = new Ballot.Commit(candidate, Digests.NONE, MailboxRoots.EMPTY, Hash32.ZERO);
     var votes = new TreeMap<ChainId, Decision.CountedVote>();
