@@ -55,6 +55,11 @@ record AttackScene(
         attacker);
   }
 
+  /** Returns the same attack with other arrivals and other network jitter. */
+  AttackScene withSeed(long other) {
+    return new AttackScene(other, machine, percent, users, prepares, groups, attacker);
+  }
+
   /** Creates the network, and schedules the users' and the attacker's xTs. */
   Arrivals arrange() {
     var honest =

@@ -32,6 +32,20 @@ class StarvationIT {
     assertThat(violationsOfSeedsUpTo(Integer.getInteger("scenes", 2_000))).isEmpty();
   }
 
+  /** The attacker sends one xT a second from four IP addresses. Each runs slowly in a block. */
+  @Tag("nightly")
+  @Test
+  void theWorstAttackOnNewWalletsBreaksNoGuaranteeWithOtherSeeds() throws IOException {
+    var table = new FairnessTable();
+    var worst = AttackScene.draw(632);
+    var violations =
+        LongStream.range(worst.seed(), worst.seed() + 120)
+            .mapToObj(worst::withSeed)
+            .flatMap(scene -> table.violationsIn(scene).stream());
+
+    assertThat(violations).isEmpty();
+  }
+
   @ParameterizedTest
   @EnumSource
   void aKnownAttackLeavesHonestUsersTheirRate(KnownAttack attack) {
@@ -65,8 +79,11 @@ class StarvationIT {
   @ParameterizedTest
   @EnumSource
   void everyMachineWithstandsARushAndTheKnownAttacks(Machine machine) {
+    // A slow machine commits so few xTs in a minute that jitter changes one run's rate by a fifth.
+    var shares = LongStream.rangeClosed(1, 10).mapToDouble(seed -> shareInARush(machine, seed));
+    assertThat(shares.average().orElseThrow()).isGreaterThan(0.9);
+
     for (var seed = 1; seed <= 5; seed++) {
-      assertWithstandsARush(machine, seed);
       for (var attack : KnownAttack.values()) {
         assertWithstands(attack.on(machine, seed));
       }
@@ -89,12 +106,20 @@ class StarvationIT {
   }
 
   private static void assertWithstandsARush(Machine machine, long seed) {
+    assertThat(shareInARush(machine, seed)).isGreaterThan(0.85);
+  }
+
+  /**
+   * Returns the commit rate at three times the capacity, as a share of the rate at the capacity.
+   * Fails if an accepted xT expires.
+   */
+  private static double shareInARush(Machine machine, long seed) {
     var best = arrive(machine, seed, machine.capacity());
 
     var rush = arrive(machine, seed, 3 * machine.capacity());
 
-    assertThat(rush.rate()).as("seed %d", seed).isGreaterThan(0.85 * best.rate());
     assertThat(best.countExpired() + rush.countExpired()).as("seed %d", seed).isZero();
+    return rush.rate() / best.rate();
   }
 
   private static Arrivals arrive(Machine machine, long seed, double perSecond) {
