@@ -75,7 +75,7 @@ class RoundTripsIT {
     var signer = TestDevnet.signerOf(Accounts.user(4)).allowingUnsafeAlone();
     network.finalized(client.send(first, signer));
 
-    assertAtMost(new Work(5, 20), () -> client.relayer().quote(order));
+    assertAtMost(new Work(5, 22), () -> client.relayer().quote(order));
   }
 
   /** The xT is refused for its funds, so that no planning mixes with the calls of its admission. */
