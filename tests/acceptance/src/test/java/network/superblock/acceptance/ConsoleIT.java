@@ -343,6 +343,7 @@ class ConsoleIT {
     follow(".sections a[href='/network']");
     browser.awaitText("#connection-text", "all 9 services live");
     browser.await().until(() -> browser.count(".peers tbody tr") == 2);
+    browser.awaitParts("#leader", ", term ");
     network.submit(network.sign(Demo.PINGPONG, Accounts.user(6)));
 
     browser.awaitParts("#log", "77777 votes for xT", "88888 votes for xT");
