@@ -23,7 +23,7 @@ class OverloadIT {
 
   /**
    * The capacity is the largest bundle that such a machine plans and commits in one block of 1 s.
-   * Jitter changes the result of a single short run by a sixth, so each load runs with eight seeds.
+   * Jitter changes the result of a single short run by a third, so each load runs with eight seeds.
    */
   @ParameterizedTest(name = "{0}")
   @CsvSource({

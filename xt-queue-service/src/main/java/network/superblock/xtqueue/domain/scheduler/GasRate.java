@@ -105,7 +105,7 @@ final class GasRate {
   /**
    * Learns from the block of the last commit, which executes the bundle again. If that block was
    * late, lowers the estimate in proportion, by at most half. The time that the block waited for a
-   * late decision is excluded, because {@link #grow} has already accounted for it.
+   * late decision is excluded, because {@link #grow} counts it if the bundle was full.
    */
   void blockMade(Duration delay) {
     awaitingBlock.ifPresent(attempt -> {
