@@ -171,28 +171,23 @@ abstract class OpRethContract {
   @Test
   void neitherBulkNorAnInvalidTransactionHidesASlowOneFromTheDryRun() {
     // This code maps a point to the curve BLS12-381 for ever, which is the slowest gas.
-    var slow = creating(BOB, Bytes.fromHex("5b5f5f60405f60105afa505f56"), 35_000_000);
-    var zeros = Bytes.of(new byte[127_000]);
-    var nonce = users.nonce(CAROL);
-    var bulk =
-        LongStream.range(nonce, nonce + 17)
-            .mapToObj(
-                it -> TestClient.sign(CAROL, it, Optional.of(STRANGER), zeros, 0, 1_300_000).raw())
-            .toList();
-    var top = pay(ALICE);
+    var code = Bytes.fromHex("5b5f5f60405f60105afa505f56");
+    // A fast machine burns one transaction's gas within the dry run's limit, but not that of eight.
+    var slow = series(8, BOB, Optional.empty(), code, 35_000_000);
+    var bulk = series(17, CAROL, Optional.of(STRANGER), Bytes.of(new byte[127_000]), 1_300_000);
+    var top = List.of(pay(ALICE));
+    var behindBulk = Stream.concat(bulk.stream(), Stream.of(slow.getFirst())).toList();
+    var behindInvalid = Stream.concat(Stream.of(pay(PAUPER)), slow.stream()).toList();
 
-    for (var cover : List.of(bulk, List.of(pay(PAUPER)))) {
-      var result =
-          client.buildInTime(
-              node.plan(),
-              List.of(top),
-              Stream.concat(cover.stream(), Stream.of(slow)).toList(),
-              DryRun.DEFAULT_TIMEOUT);
-
-      assertThat(result instanceof BuildResult.TooSlow || !signedIn(built(result)).contains(slow))
-          .as("it stays out behind %d transactions", cover.size())
-          .isTrue();
-    }
+    // The bulk fills the trace request, so the transaction behind it is never measured. The long
+    // timeout makes sure that it is left out for this reason alone.
+    assertThat(
+            signedIn(
+                built(client.buildInTime(node.plan(), top, behindBulk, Duration.ofSeconds(5)))))
+        .contains(bulk.getFirst())
+        .doesNotContain(slow.getFirst());
+    assertThat(client.buildInTime(node.plan(), top, behindInvalid, DryRun.DEFAULT_TIMEOUT))
+        .isEqualTo(new BuildResult.TooSlow());
   }
 
   @Test
@@ -285,6 +280,14 @@ abstract class OpRethContract {
 
   private Bytes pay(SigningKey from) {
     return users.pay(from, STRANGER).raw();
+  }
+
+  private List<Bytes> series(
+      int count, SigningKey from, Optional<Address> to, Bytes data, long gas) {
+    var first = users.nonce(from);
+    return LongStream.range(first, first + count)
+        .mapToObj(nonce -> TestClient.sign(from, nonce, to, data, 0, gas).raw())
+        .toList();
   }
 
   private Bytes logging(SigningKey from) {
