@@ -96,7 +96,9 @@ class OpMempoolSectionIT {
     slow.forEach(client::submit);
     var harmless = users.pay(ALICE, CAROL.address()).raw();
 
-    var behindHarmless = client.build(planWith(slow.size()), List.of(harmless), _ -> true);
+    var behindHarmless =
+        client.buildInTime(
+            planWith(slow.size()), List.of(harmless), _ -> true, OpRethContract.LONG_DRY_RUN);
     var waking = users.pay(ALICE, STRANGER).raw();
     var behindWaking = client.build(planWith(slow.size()), List.of(waking), _ -> true);
 

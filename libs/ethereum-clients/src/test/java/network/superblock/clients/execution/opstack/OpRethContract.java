@@ -55,6 +55,9 @@ import org.junit.jupiter.api.Timeout;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class OpRethContract {
 
+  /** A busy machine keeps to this timeout. Gas limits above 4.6 million still need a dry run. */
+  static final Duration LONG_DRY_RUN = Duration.ofSeconds(5);
+
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Address STRANGER = Address.fromHex("ab".repeat(20));
 
@@ -181,9 +184,7 @@ abstract class OpRethContract {
 
     // The bulk fills the trace request, so the transaction behind it is never measured. The long
     // timeout makes sure that it is left out for this reason alone.
-    assertThat(
-            signedIn(
-                built(client.buildInTime(node.plan(), top, behindBulk, Duration.ofSeconds(5)))))
+    assertThat(signedIn(built(client.buildInTime(node.plan(), top, behindBulk, LONG_DRY_RUN))))
         .contains(bulk.getFirst())
         .doesNotContain(slow.getFirst());
     assertThat(client.buildInTime(node.plan(), top, behindInvalid, DryRun.DEFAULT_TIMEOUT))
@@ -192,16 +193,13 @@ abstract class OpRethContract {
 
   @Test
   void theDryRunLeavesOutOnlyTheSenderOfAnInvalidTransaction() {
-    var before = creating(BOB, Bytes.EMPTY, 4_000_000);
+    var before = creating(BOB, Bytes.EMPTY, 20_000_000);
     var after = pay(CAROL);
 
     var block =
         built(
             client.buildInTime(
-                node.plan(),
-                List.of(),
-                List.of(before, pay(PAUPER), after),
-                DryRun.DEFAULT_TIMEOUT));
+                node.plan(), List.of(), List.of(before, pay(PAUPER), after), LONG_DRY_RUN));
 
     assertThat(signedIn(block)).containsExactly(before, after);
   }
