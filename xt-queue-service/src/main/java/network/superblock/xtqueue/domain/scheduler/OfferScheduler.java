@@ -190,6 +190,11 @@ public final class OfferScheduler {
         }
         var xts = end.xts().stream().flatMap(id -> window.recall(id).stream()).toList();
         end(chains, AttemptOutcome.of(end.decision(), attempt, xts, now), xts, now);
+        if (end.decision() instanceof Decision.Abort abort && abort.isForDeadline()) {
+          // A passed deadline costs the xT's owners nothing. But if the xT is planned again, it
+          // must run alone, or it would make one bundle after another fail.
+          xts.stream().filter(xt -> abort.blamed().contains(xt.id)).forEach(xt -> xt.penalize(now));
+        }
       }
     }
   }

@@ -1,6 +1,7 @@
 package network.superblock.xtqueue.domain.scheduler;
 
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.BLOCK_FULL;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.DEADLINE_PASSED;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.RECOVERING;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.STALE_PLAN;
@@ -553,6 +554,16 @@ class OfferSchedulerTest {
     scene.submit(GOOD, ASKING);
 
     assertThat(scene.offer().bundle().ids()).containsExactly(other);
+  }
+
+  @Test
+  void anXtThatIsBlamedForItsDeadlineRunsAloneNext() {
+    scene.submit(GOOD, ASKING);
+    var blamed = scene.submit(GOOD, ASKING);
+    scene.refuse(scene.offer(), DEADLINE_PASSED, blamed);
+    scene.nextBlock();
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(blamed);
   }
 
   @Test
