@@ -12,7 +12,8 @@ import network.superblock.market.Trade;
  * The results of a load test: the swaps that started between its begin and its end.
  *
  * @param threeBlocks a swap's target latency, which is three block times
- * @param recovery how long after the load ended a new swap first met the target latency again
+ * @param recovery how long after the load ended the last accepted swap had finished and a new swap
+ *     met the target latency again
  */
 public record MarketRun(
     List<Trade> trades, Instant begin, Instant end, Duration threeBlocks, Duration recovery) {
