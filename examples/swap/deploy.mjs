@@ -28,4 +28,4 @@ const deployment = {
   url: network.url, gold: gold.address, weth: weth.address, uniswap, goldReserve: reserve.address,
 };
 writeFileSync('web/deployment.json', JSON.stringify(deployment, null, 2));
-console.log('Uniswap is on rollup 88888. Your wallet got 100 GOLD on rollup 77777.');
+console.log('Uniswap is on rollup 88888. Your wallet received 100 GOLD on rollup 77777.');

@@ -1,4 +1,4 @@
-// Sends real ether to a new account on the other rollup.
+// Sends native ETH to a new account on the other rollup.
 import { devnetEtherReserve } from '@superblock/sdk';
 import { formatEther, parseEther, zeroAddress } from 'viem';
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts';

@@ -6,7 +6,7 @@ import { isAddress, parseEther, zeroAddress } from 'viem';
 import { A, B, a, bridge, read, readJson, router, stop, write } from '../devnet.mjs';
 
 const wallet = process.argv[2] ?? '';
-if (!isAddress(wallet)) stop('Name the address of your wallet: node sponsored/deploy.mjs 0x...');
+if (!isAddress(wallet)) stop('Pass your wallet address: node sponsored/deploy.mjs 0x...');
 
 async function proxyOf(address) {
   await write(a, router, 'createProxy', B, address);
@@ -22,4 +22,4 @@ writeFileSync('sponsored/deployment.json', JSON.stringify({
   etherReserveProxy: await proxyOf(devnetEtherReserve),
   etherWrapper: await read(a, bridge, 'wrapperOf', A, zeroAddress),
 }, null, 2));
-console.log('Your wallet got 1 ether on rollup 77777.');
+console.log('Your wallet received 1 ether on rollup 77777.');

@@ -32,7 +32,7 @@ async function swapGold({ route, amount, fee }: Quote, minimum: bigint, show: (o
 
   const [bought] = decodeFunctionResult({ abi: bridgeAbi, functionName: 'sendAndCall', data: returned });
   const taken = shown(order.signed.order.fee);
-  const text = `You swapped ${shown(amount)} GOLD for ${shown(bought)} ETH. The relayer took ${taken} GOLD.`;
+  const text = `You swapped ${shown(amount)} GOLD for ${shown(bought)} ETH. The relayer charged ${taken} GOLD.`;
   show({ kind: 'done', text, link: explorerUrl(network, { xtId }) });
 
   // The balances and the price change with the next blocks.

@@ -41,19 +41,19 @@ const topicOf = (event) => keccak(signatureOf(abiOf('Mailbox').find((entry) => e
 
 test('a revert is put into plain words', () => {
   const words = (data) => explainRevert(data).words;
-  assert.equal(words(errorString('price {too} low')), 'The contract says: “price {too} low”');
+  assert.equal(words(errorString('price {too} low')), 'The contract reverted: “price {too} low”');
   assert.equal(words(`0x4e487b71${word(0x12)}`), 'The contract divided by zero.');
-  assert.equal(words(`0x4e487b71${word(0x99)}`), 'The contract panicked with the code 153.');
+  assert.equal(words(`0x4e487b71${word(0x99)}`), 'The contract panicked with code 153.');
   assert.equal(words(revert('ReceivedTooLittle(uint256,uint256)', 80, 10n ** 21n + 1n)),
-    'The receiver would get 80, but the order demands at least 1,000,000,000,000,000,000,001.');
+    'The receiver would receive 80, but the order requires at least 1,000,000,000,000,000,000,001.');
   assert.equal(words(revert('MintLimitExceeded(uint256,int256,uint256)', 77777, -5, 500)),
-    'Transfers from rollup 77777 would mint -5 in all, but the token’s limit is 500.');
+    'Transfers from rollup 77777 would mint -5 in total, but the token’s limit is 500.');
   assert.equal(words(`0xe450d38c${word(USER)}${word(1)}${word(2)}`), 'The account 0xcccccc…cccc has 1 of the token, but needs 2.');
   assert.match(words('0xdeadbeef00'), /the error 0xdeadbeef\./);
-  assert.match(words('0x'), /no reason/);
+  assert.match(words('0x'), /without a reason/);
   const reason = { summary: 'Chain 2 voted against it.', chains: [2] };
   assert.equal(explainReason(reason), reason.summary);
-  assert.equal(explainReason({ ...reason, revertData: errorString('no') }), 'It failed on rollup 2. The contract says: “no”');
+  assert.equal(explainReason({ ...reason, revertData: errorString('no') }), 'It failed on rollup 2. The contract reverted: “no”');
 });
 
 test('every error of the contracts that apps use has words', () => {
@@ -85,7 +85,7 @@ test('an array is not decoded, so its items cannot multiply the bytes of a log',
 });
 
 test('hostile revert data is unknown or harmless', () => {
-  assert.equal(explainRevert(errorString('a\u202eb\nc')).words, 'The contract says: “a?b?c”');
+  assert.equal(explainRevert(errorString('a\u202eb\nc')).words, 'The contract reverted: “a?b?c”');
   const unknown = [
     `0x08c379a0${word(-1)}`, `0x08c379a0${word(32)}${word(-1)}`, `0x08c379a0${word(32)}${word(33)}${word(0)}`, '0x08c379a0',
     `0x08c379a0${'zz'.repeat(32)}`, revert('TokenRefused(address)', -1), revert('ReceivedTooLittle(uint256,uint256)', 1), null, {},
@@ -227,8 +227,8 @@ test('a swap says who sent what, what came back, and the fee', async () => {
     '19.92 SILVER.2 came back to cc on rollup 1.',
     '0.5 GOLD was not spent, and came back to cc.',
     'The fee was 0.25 GOLD.',
-    'On rollup 2, GOLD.1 is a wrapper. Its home is rollup 1.',
-    'On rollup 1, SILVER.2 is a wrapper. Its home is rollup 2.',
+    'On rollup 2, GOLD.1 is a wrapped token. It was issued on rollup 1.',
+    'On rollup 1, SILVER.2 is a wrapped token. It was issued on rollup 2.',
   ]);
   assert.match((await swap({ responses: {} }))[0], /^ee sent 1,000 60 from/);
 });
@@ -245,17 +245,17 @@ const ROUTED = {
   brought: [499n * MILLI, 0],
 };
 
-test('a swap through reserves is told step by step, and ends in real ether', async () => {
+test('a swap through reserves is told step by step, and ends in native ETH', async () => {
   assert.deepEqual(await swap(ROUTED), [
     'cc sent 10 GOLD from rollup 1 to its account on rollup 2. It arrived as GOLD.1.',
     'The reserve e1 gave 9.99 SILVER for 10 GOLD.1.',
     'The account called swapExactTokensForETH on bb.',
     'The reserve e2 gave 0.499 ETH.1 for 0.5 ETH.',
-    '0.499 ETH came back to cc on rollup 1, as real ether.',
+    '0.499 ETH came back to cc on rollup 1, as native ETH.',
     'The fee was 0.25 GOLD.',
-    'On rollup 2, GOLD.1 is a wrapper. Its home is rollup 1.',
-    'On rollup 2, ETH.1 is a wrapper, not real ether. Its home is rollup 1.',
-    'Anybody can make a reserve, and only its own log vouches for what it paid.',
+    'On rollup 2, GOLD.1 is a wrapped token. It was issued on rollup 1.',
+    'On rollup 2, ETH.1 is a wrapped token, not native ETH. It was issued on rollup 1.',
+    'Anyone can deploy a reserve. Its amounts come from its own logs and are not verified.',
   ]);
   assert.equal(headline(ROUTED), 'cc sent 10 GOLD from 1 to bb on 2 for swapExactTokensForETH and 2 more calls, and 0.499 ETH came back.');
   assert.doesNotMatch((await swap({ ...ROUTED, calls: ROUTED.calls.slice(0, 96) })).join(), /reserve|swapExact/);
@@ -263,13 +263,13 @@ test('a swap through reserves is told step by step, and ends in real ether', asy
 
 test('ether’s wrapper is never called ETH, and a reserve’s ether is its own claim', async () => {
   const wrapped = { input: ['01', ETHER, word(MILLI)], output: ['01', ETHER], brought: [MILLI, MILLI] };
-  assert.doesNotMatch([...await swap(wrapped), headline(wrapped)].join(), /ETH(?!\.2)/);
-  assert.match((await swap(wrapped))[0], /sent 0.001 ETH.2 .* It arrived as real ether/);
+  assert.doesNotMatch([...await swap(wrapped), headline(wrapped)].join(), /(?<!native )ETH(?!\.2)/);
+  assert.match((await swap(wrapped))[0], /sent 0.001 ETH.2 .* It arrived as native ETH/);
   const moved = {
     input: ['00', ETHER, word(500n * MILLI)], target: [RESERVE_OUT, revert('exchange(address,uint256,uint256,address)')],
     during: [exchanged(RESERVE_OUT, ETHER, 500n * MILLI, 499n * MILLI)], brought: [0, 0],
   };
-  assert.equal((await swap(moved))[1], 'The reserve reports paying 0.499 ETH to cc on rollup 2, as real ether.');
+  assert.equal((await swap(moved))[1], 'The reserve reports paying 0.499 ETH to cc on rollup 2, as native ETH.');
   assert.match(headline({ ...moved, during: [] }), /, as ETH\.1\.$/);
   assert.equal(headline(moved), 'cc sent 0.5 ETH from 1 to a reserve on 2, which reports paying 0.499 ETH to cc.');
 });

@@ -26,7 +26,7 @@ start().catch((failure) => stop(`The console cannot start: ${failure.message}`))
 async function start() {
   if (!('EventSource' in window))
     return stop(
-      'This page needs server-sent events (EventSource), and your browser lacks them. Use a current ' +
+      'This page needs server-sent events (EventSource), which your browser does not support. Use a current ' +
         'Firefox, Chrome, Edge or Safari, or watch on the command line: ./superblock tail slot --follow');
   const network = await fetchJson('/api/v1/network');
   text(byId('network'), network.name);

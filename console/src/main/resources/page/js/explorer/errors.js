@@ -1,4 +1,4 @@
-// Puts revert data into plain words. Any contract can revert with any of these errors.
+// Turns revert data into readable messages. Any contract can revert with any of these errors.
 
 import { abi } from '../../lib/contracts.js';
 import { getSelector, parseItem } from '../../lib/ox.js';
@@ -8,30 +8,31 @@ import { ETHER } from './tokens.js';
 
 const PANICS = new Map([
   [0x01n, 'An assertion in the contract failed.'],
-  [0x11n, 'A calculation overflowed or went below zero.'],
+  [0x11n, 'An arithmetic operation overflowed or underflowed.'],
   [0x12n, 'The contract divided by zero.'],
-  [0x21n, 'A number is not a value of its enum.'],
-  [0x22n, 'A byte array in storage is damaged.'],
-  [0x31n, 'The contract took an item from an empty array.'],
-  [0x32n, 'An index lies outside its array.'],
-  [0x41n, 'The contract asked for too much memory.'],
-  [0x51n, 'The contract called a function variable that is not set.'],
+  [0x21n, 'A value is out of range for its enum.'],
+  [0x22n, 'A byte array in storage is incorrectly encoded.'],
+  [0x31n, 'The contract called pop() on an empty array.'],
+  [0x32n, 'An array index is out of bounds.'],
+  [0x41n, 'The contract allocated too much memory.'],
+  [0x51n, 'The contract called an uninitialized function variable.'],
 ]);
 
 // Message templates by error name. `{name}` is replaced with the error's argument of that name.
 export const WORDS = {
-  Error: 'The contract says: “{reason}”',
-  Panic: 'The contract panicked with the code {code}.',
+  Error: 'The contract reverted: “{reason}”',
+  Panic: 'The contract panicked with code {code}.',
 
   // Errors of Orders and Permit2.
-  ReceivedTooLittle: 'The receiver would get {received}, but the order demands at least {atLeast}.',
+  ReceivedTooLittle: 'The receiver would receive {received}, but the order requires at least {atLeast}.',
   NotTheOrigin: 'The rollup that checks an order’s minimum serves only calls from rollup {origin}, not from {caller}.',
-  NoProceedsForFee: 'A fee can come only from proceeds in a token of the order’s own rollup, which it does not spend.',
+  NoProceedsForFee:
+    'To pay its fee from the proceeds, an order must receive a token on its own rollup and must not spend that token.',
   NoAccountAccess: 'The contract {user} has not allowed its orders to use its accounts on other rollups.',
-  FeeAboveAmount: 'The fee of {fee} is more than the {amount} from which it is paid.',
-  TokenRefused: 'The token {token} refused a transfer or an approval.',
+  FeeAboveAmount: 'The fee of {fee} exceeds the {amount} from which it is paid.',
+  TokenRefused: 'The token {token} rejected a transfer or an approval.',
   NotAPermit: 'The order’s approval is not the user’s permit for Permit2.',
-  InvalidNonce: 'The nonce of the signature is used or cancelled.',
+  InvalidNonce: 'The signature’s nonce has already been used or cancelled.',
   InvalidSigner: 'The user has not signed this order.',
   InvalidSignature: 'The signature is not valid.',
   InvalidSignatureLength: 'The signature has the wrong length.',
@@ -41,93 +42,97 @@ export const WORDS = {
 
   // Errors of the router and the adapter.
   ViewMissing: 'A contract reads a view of another rollup that the xT has not fetched.',
-  ViewAfterMessage: 'A view crosses rollups only before the xT’s first message. Declare the function without “view”.',
-  ViewCrossesAgain: 'A view that another rollup has asked for cannot read a further rollup.',
-  ViewTooLarge: 'A view’s call data or its result has {size} bytes, but the limit is {limit}.',
+  ViewAfterMessage:
+    'A cross-rollup view works only before the xT’s first message. Declare the function without “view”.',
+  ViewCrossesAgain: 'A cross-rollup view cannot make another cross-rollup view call.',
+  ViewTooLarge: 'A view’s calldata or result is {size} bytes long, but the limit is {limit}.',
   TooManyViews: 'An xT can fetch at most eight views for a rollup.',
   InvalidViewRequest: 'A view request is truncated, or is meant for another rollup.',
-  TooLittleGasForView: 'The transaction that serves the views has too low a gas limit.',
-  ValueNotSupported: 'Ether cannot travel with a call to another rollup. Use the token bridge instead.',
+  TooLittleGasForView: 'The gas limit of the transaction that serves the views is too low.',
+  ValueNotSupported: 'A call to another rollup cannot send ETH. Use the token bridge instead.',
   OneTransactionPerRollup: 'Two transactions of one leg call rollup {chainId}. Make all calls in one transaction.',
-  NotAnotherRollup: 'A proxy must stand for an account of another rollup, and {chainId} is none.',
+  NotAnotherRollup: 'A proxy must represent an account on another rollup, but {chainId} is not another rollup.',
   RouterIsNoTarget: 'The router of another rollup cannot be called.',
   NestedServe: 'A call from another rollup must not call the router’s “serve”.',
-  NotAProxy: 'Only a proxy may forward a call, and {caller} is none.',
+  NotAProxy: 'The caller {caller} is not a proxy, so it cannot forward a call.',
   UnexpectedMessage: 'Message {number} from rollup {chainId} is neither a call nor the expected response.',
   NotTheAdapterOf: 'The caller {caller} is not the adapter of rollup {chainId}.',
   NotAccepted: 'The recipient {recipient} did not accept the message.',
   UnsupportedAttribute: 'The adapter does not support the attribute {selector}.',
 
   // Errors of the token bridge.
-  ReturnedTooLittle: 'The call would bring back {returned}, but its minimum is {minimum}.',
-  AmountOutsideData: 'The amount of call {index} would lie outside its data.',
-  NotTheBridge: 'Only the bridge may do this, and {caller} is not it.',
-  WrapperGoesOnlyHome: 'The token {token} has its home on rollup {home}. Send it there first.',
-  MoreThanLocked: 'Rollup {chainId} asks for {amount}, but only {locked} was sent to it.',
-  WrongValue: 'The call carries {value} wei, and must carry {expected}.',
+  ReturnedTooLittle: 'The call would return {returned}, but its minimum is {minimum}.',
+  AmountOutsideData: 'The offset of the amount in call {index} is outside its calldata.',
+  NotTheBridge: 'The caller {caller} is not the bridge.',
+  WrapperGoesOnlyHome: 'The token {token} can be bridged only to its home rollup, {home}.',
+  MoreThanLocked: 'Rollup {chainId} requests {amount}, but only {locked} was sent to it.',
+  WrongValue: 'The call’s value is {value} wei, but it must be {expected}.',
   ReceiverCannotSpend: 'Tokens for {receiver} would be lost.',
-  NotAToken: 'The address {token} is no token with its home on this rollup.',
-  TokenTookMore: 'The token {token} takes a fee on top of the amount, so neither the bridge nor a reserve takes it.',
+  NotAToken: 'The address {token} is not a token that was issued on this rollup.',
+  TokenTookMore: 'The token {token} charges a fee on top of the amount, which the bridge and reserves do not support.',
   NoWrapper: 'The token {token} has no wrapper here. Call the bridge’s “introduce” on rollup {home}.',
   NotTheBridgeOf: 'The caller {caller} is not the bridge of rollup {chainId}.',
 
   // Errors of reserve contracts.
-  TooLittleStock: 'The reserve {reserve} would have to pay {needed} units of {token}, but has only {stock}.',
+  TooLittleStock:
+    'The reserve {reserve} has insufficient liquidity: it needs {needed} units of {token}, but has only {stock}.',
   NotInReserve: 'The reserve {reserve} does not exchange {token}.',
-  NotTheFunder: 'Only the reserve’s funder may withdraw, and {caller} is not it.',
-  BadTerms: 'A reserve needs a funder, two different tokens, and a fee below the whole amount.',
+  NotTheFunder: 'The caller {caller} is not the reserve’s funder, so it cannot withdraw.',
+  BadTerms: 'A reserve needs a funder, two different tokens, and a fee below 100%.',
   DecimalsDiffer: 'The wrapper has {ofWrapper} decimals, but the local token has {ofLocal}.',
 
   // Errors of the cross-chain token.
   NoPeer: 'The token has no peer on rollup {chainId}.',
-  HourlyLimitExceeded: 'The token’s hourly limit lets only {available} come from rollup {chainId} now, not {amount}.',
-  MintLimitExceeded: 'Transfers from rollup {chainId} would mint {netMinted} in all, but the token’s limit is {limit}.',
-  InvalidReceiver: 'The receiver has no address, or one that can never spend the tokens.',
+  HourlyLimitExceeded:
+    'The token’s hourly limit currently allows only {available} from rollup {chainId}, not {amount}.',
+  MintLimitExceeded:
+    'Transfers from rollup {chainId} would mint {netMinted} in total, but the token’s limit is {limit}.',
+  InvalidReceiver: 'The receiver’s address is missing, or could never spend the tokens.',
 
   // Errors of the mailbox.
   MessageNotFound:
     'The contract {receiver} waits for a message that {sender} on rollup {chainMessageSender} did not send.',
   MessageAlreadyRead: 'The xT reads the same message twice.',
   MessageExists: 'The xT writes the same message twice.',
-  InvalidRecipientChain: 'A message must go to another rollup, and {chainId} is none.',
-  NotCoordinator: 'Only the rollup’s coordinator may do this, and {caller} is not it.',
+  InvalidRecipientChain: 'A message must be sent to another rollup, but {chainId} is not another rollup.',
+  NotCoordinator: 'The caller {caller} is not the rollup’s coordinator.',
   NoGasPrice: 'A call without a gas price, such as a deposit from L1, cannot open the mailbox.',
   PartnersOutOfOrder: 'The coordinator must name each of an xT’s partners once, in ascending order.',
-  NotAdmin: 'Only the rollup’s admin may do this, and {caller} is not it.',
-  NotPendingAdmin: 'The admin has not named this account as its successor.',
+  NotAdmin: 'The caller {caller} is not the rollup’s admin.',
+  NotPendingAdmin: 'The caller is not the pending admin.',
   AlreadyActive: 'The mailbox already has the admin {admin}.',
   NotPermitted: 'The network’s owner has not permitted {caller} to activate the mailbox.',
   CoordinatorNotPermitted: 'The network’s owner has not permitted {coordinator} as the coordinator.',
   XtRunning: 'The mailbox’s roots cannot be reset while an xT runs.',
   WrongBlock: 'The delivery was made for block {named}, but ran in block {current}.',
-  DeliveryTooLarge: 'The messages have {size} bytes, which is more than the mailbox holds.',
+  DeliveryTooLarge: 'The messages total {size} bytes, which exceeds the mailbox’s capacity.',
   NotStored: 'The rollup could not store a large message.',
 
   // Errors of OpenZeppelin contracts.
   ERC20InsufficientBalance: 'The account {sender} has {balance} of the token, but needs {needed}.',
-  ERC20InsufficientAllowance: 'The spender {spender} may take {allowance} of the token, but needs {needed}.',
-  ERC20InvalidSender: 'Tokens cannot come from {sender}.',
-  ERC20InvalidReceiver: 'Tokens cannot go to {receiver}.',
-  ERC20InvalidApprover: 'The account {approver} cannot give an allowance.',
-  ERC20InvalidSpender: 'The account {spender} cannot get an allowance.',
+  ERC20InsufficientAllowance: 'The spender {spender} has an allowance of {allowance}, but needs {needed}.',
+  ERC20InvalidSender: 'The address {sender} is not a valid sender.',
+  ERC20InvalidReceiver: 'The address {receiver} is not a valid receiver.',
+  ERC20InvalidApprover: 'The account {approver} cannot grant an allowance.',
+  ERC20InvalidSpender: 'The account {spender} is not a valid spender.',
   ERC2612ExpiredSignature: 'The token’s permit has expired.',
   ERC2612InvalidSigner: 'The owner {owner} has not signed the token’s permit.',
-  SafeERC20FailedOperation: 'The token {token} refused a transfer or an approval.',
+  SafeERC20FailedOperation: 'The token {token} rejected a transfer or an approval.',
   ERC721NonexistentToken: 'The token {tokenId} does not exist.',
   ERC721IncorrectOwner: 'The token {tokenId} belongs to {owner}, not to {sender}.',
-  ERC721InsufficientApproval: 'The account {operator} may not move the token {tokenId}.',
-  ERC721InvalidReceiver: 'The token cannot go to {receiver}.',
+  ERC721InsufficientApproval: 'The account {operator} is not approved to transfer the token {tokenId}.',
+  ERC721InvalidReceiver: 'The address {receiver} is not a valid receiver.',
   ERC1155InsufficientBalance: 'The account {sender} has {balance} of the token {tokenId}, but needs {needed}.',
-  ERC1155MissingApprovalForAll: 'The account {operator} may not move the tokens of {owner}.',
-  ERC1155InvalidReceiver: 'Tokens cannot go to {receiver}.',
-  OwnableUnauthorizedAccount: 'Only the contract’s owner may do this, and {account} is not it.',
+  ERC1155MissingApprovalForAll: 'The account {operator} is not approved to transfer the tokens of {owner}.',
+  ERC1155InvalidReceiver: 'The address {receiver} is not a valid receiver.',
+  OwnableUnauthorizedAccount: 'The caller {account} is not the contract’s owner.',
   OwnableInvalidOwner: 'The account {owner} cannot be the owner.',
   AccessControlUnauthorizedAccount: 'The account {account} lacks the role {neededRole}.',
   EnforcedPause: 'The contract is paused.',
   ExpectedPause: 'The contract is not paused.',
-  ReentrancyGuardReentrantCall: 'The contract was called again before its first call had ended.',
-  AddressEmptyCode: 'The address {target} has no contract.',
-  FailedCall: 'A call failed and gave no reason.',
+  ReentrancyGuardReentrantCall: 'The contract rejected a reentrant call.',
+  AddressEmptyCode: 'There is no contract at {target}.',
+  FailedCall: 'A call reverted without a reason.',
   FailedDeployment: 'A contract could not be created.',
   Create2EmptyBytecode: 'A contract cannot be created without code.',
   CloneArgumentsTooLong: 'The arguments of a clone are too long.',
@@ -138,11 +143,11 @@ export const WORDS = {
   ECDSAInvalidSignatureS: 'The signature is not in its canonical form.',
   SafeCastOverflowedUintDowncast: 'The number {value} does not fit into {bits} bits.',
   SafeCastOverflowedUintToInt: 'The number {value} is too large for a signed number.',
-  InvalidShortString: 'A stored text is damaged.',
-  StringTooLong: 'A text is longer than 31 bytes.',
-  CrosschainFungibleEmptyAddress: 'The receiver has no address.',
+  InvalidShortString: 'A stored string is incorrectly encoded.',
+  StringTooLong: 'A string is longer than 31 bytes.',
+  CrosschainFungibleEmptyAddress: 'The receiver’s address is empty.',
   ERC7786RecipientUnauthorizedGateway: 'The recipient does not trust the sender, or its gateway {gateway}.',
-  InteroperableAddressParsingError: 'An address is not in the form of ERC-7930.',
+  InteroperableAddressParsingError: 'An address is not in the ERC-7930 format.',
   InteroperableAddressEmptyReferenceAndAddress: 'An ERC-7930 address names neither a chain nor an account.',
   LinkAlreadyRegistered: 'The contract already has a peer on that chain.',
 };
@@ -158,7 +163,9 @@ export const ERRORS = new Map([...OF_SOLIDITY, ...OF_PERMIT2, ...abi]
 
 /** Returns a readable message (`words`) for revert data, plus the error's `name` and `fields` if it is known. */
 export function explainRevert(data) {
-  if (!isHex(data) || data.length < 10) return { words: 'The contract gave no reason, or ran out of gas.', fields: [] };
+  if (!isHex(data) || data.length < 10) {
+    return { words: 'The contract reverted without a reason, or ran out of gas.', fields: [] };
+  }
   const selector = data.slice(0, 10).toLowerCase();
   const error = ERRORS.get(selector);
   const fields = error && decode(error.inputs, data.slice(10));

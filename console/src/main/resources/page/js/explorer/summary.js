@@ -49,7 +49,9 @@ export async function summarize(report, legs, rpc) {
   const tokensIn = (all) => all.flat().flatMap((part) => part.token ?? []);
   const notes = [...new Map(tokensIn(sentences).flatMap(noteOn).map((note) => [JSON.stringify(note), note])).values()];
   await Promise.all(tokensIn([...sentences, ...notes]).map(async (token) => Object.assign(token, await describe(call, token))));
-  if (exchanges.length > 0) notes.push(say`Anybody can make a reserve, and only its own log vouches for what it paid.`);
+  if (exchanges.length > 0) {
+    notes.push(say`Anyone can deploy a reserve. Its amounts come from its own logs and are not verified.`);
+  }
   if (steps.length > MOST) notes.push(say`This leaves out ${plural(steps.length - MOST, 'later step')}.`);
   if (transactions.some((each) => each.logsCut)) notes.push(say`Some logs were too large to keep, so steps may be missing.`);
   return { sentences, notes };
@@ -133,7 +135,7 @@ function ofMessage(message, who) {
     const receiver = message.paid ? say` to ${who(message.paid, destination)}` : '';
     return [
       ...ofCalls(message),
-      returned && say`${returned} came back${receiver} on rollup ${destination}${realEther(returned.token)}.`,
+      returned && say`${returned} came back${receiver} on rollup ${destination}${asNativeEther(returned.token)}.`,
       unspent && say`${unspent} was not spent, and came back to ${to}.`,
     ].filter(Boolean);
   }
@@ -154,11 +156,11 @@ function ofMessage(message, who) {
   return [say`${from} sent ${sent} from rollup ${source} to ${receiver} on rollup ${destination}${called}.${arrival(message)}`];
 }
 
-const realEther = (token) => (isEther(token) ? ', as real ether' : '');
+const asNativeEther = (token) => (isEther(token) ? ', as native ETH' : '');
 
 function arrival({ sent, destination }) {
   const token = heldOn(destination, sent.token);
-  return token.movesItself ? '' : say` It arrived as ${isEther(token) ? 'real ether' : { token }}.`;
+  return token.movesItself ? '' : say` It arrived as ${isEther(token) ? 'native ETH' : { token }}.`;
 }
 
 /** Describes the list of calls that an account has made. A single call is described with its tokens instead. */
@@ -171,7 +173,7 @@ function ofCalls({ calls = [], source: chain }) {
     const payment = { amount: paid, token: paidToken };
     return [calls.length > 1
       ? say`The reserve ${at(reserve)} gave ${payment}${takenToken ? say` for ${{ amount: taken, token: takenToken }}` : ''}.`
-      : say`The reserve reports paying ${payment} to ${at(to)} on rollup ${chain}${realEther(paidToken)}.`];
+      : say`The reserve reports paying ${payment} to ${at(to)} on rollup ${chain}${asNativeEther(paidToken)}.`];
   });
 }
 
@@ -194,7 +196,7 @@ async function fees(report, transactions, orders, rpc) {
 
 function noteOn({ home, address, chain, movesItself }) {
   const token = heldOn(chain, { home, address });
-  if (movesItself) return [say`${{ token }} moves without the bridge, so only its own contracts vouch for this transfer.`];
-  const what = address === ETHER ? 'a wrapper, not real ether' : 'a wrapper';
-  return token.isWrapper ? [say`On rollup ${chain}, ${{ token }} is ${what}. Its home is rollup ${home}.`] : [];
+  if (movesItself) return [say`${{ token }} does not use the bridge, so this transfer relies on its own contracts.`];
+  const what = address === ETHER ? 'a wrapped token, not native ETH' : 'a wrapped token';
+  return token.isWrapper ? [say`On rollup ${chain}, ${{ token }} is ${what}. It was issued on rollup ${home}.`] : [];
 }

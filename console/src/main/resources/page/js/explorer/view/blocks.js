@@ -34,7 +34,7 @@ export async function rollups({ query }) {
   const columns = ['Rollup', 'Status', 'Block', ...COLUMNS.slice(2)];
   show(
     title('Blocks'),
-    panel('list', 'The newest block of each rollup', table(columns, rows, 'No rollup has a block yet.'), pager(query, page.next)));
+    panel('list', 'The latest block of each rollup', table(columns, rows, 'No rollup has a block yet.'), pager(query, page.next)));
 }
 
 export async function blocks({ query }, chain) {
@@ -66,7 +66,7 @@ export async function block({ network, query }, chain, name) {
 
 async function transactionsOf(found, chain, query) {
   const response = await callRollup(chain, 'eth_getBlockByHash', found.hash, false).catch(() => null);
-  if (!Array.isArray(response?.transactions)) return hint('The rollup’s node does not tell this block’s transactions.');
+  if (!Array.isArray(response?.transactions)) return hint('The rollup’s node did not return this block’s transactions.');
   return paged(query, 'transactions', response.transactions, (hashes) =>
     el('ul', { class: 'hashes' }, hashes.map((hash) => el('li', {}, link(pathOf('tx', chain, hash), mono(String(hash)))))));
 }
@@ -106,14 +106,16 @@ export async function transaction({ network, query }, chain, hash) {
         ...pairsOf(sent.to ? argumentsOf(input) : []),
         ['Input', bytes(input)],
       ]),
-      hint('These facts come from the rollup’s own node.')),
+      hint('This data comes from the rollup’s own node.')),
     logs.length > 0 ? panel('logs', 'Logs', paged(query, 'logs', logs, logList)) : null);
 }
 
 /** Shows the relayer's report. If its xT fails, a sponsored transaction runs alone and its receipt hides the cause. */
 function relayerPanel({ held, xtId, reason, revertData }) {
   const revert = revertData ? explainRevert(revertData) : null;
-  const state = held ? 'The relayer holds this transaction, and has not given it to the rollup yet.' : 'The relayer has passed this transaction on.';
+  const state = held
+    ? 'The relayer is holding this transaction and has not sent it to the rollup yet.'
+    : 'The relayer has forwarded this transaction.';
   const hasFailed = reason && !held;
   return panel(hasFailed ? 'failure' : 'relayer', null,
     hasFailed ? el('p', { class: 'failure-words' }, reason) : el('p', { class: 'sentence' }, state),

@@ -24,7 +24,7 @@ const EVENT_WORDS = {
   QUEUED: 'Entered the queue',
   REQUEUED: 'Returned to the queue',
   DEFERRED: 'Deferred',
-  STARTED: 'The rollups began to vote',
+  STARTED: 'Voting started',
   COMMITTED: 'Committed',
   CORRECTED: 'Results corrected',
   INCLUDED: 'In a block of each rollup',
@@ -141,7 +141,7 @@ function failure(report, legs, trace) {
     missingMessage(reason?.missingMessage, legs),
     canBeSentAgain(report, Date.now())
       ? hint(
-        'Anybody who has its signed transactions can send it again until its deadline, unless a signer cancels it.')
+        'Anyone who has its signed transactions can resubmit it until its deadline, unless a signer cancels it.')
       : null);
 }
 
@@ -150,7 +150,7 @@ function bareWords(reason, call, { chainId, contracts }) {
   const served = onlyCarries(call, contracts) ? servedCalls(reason) : [];
   const calls = (served.length > 0 ? served : [call])
     .flatMap(({ selector, to }) => [' or of ', functionWords(selector), ' on ', addressLink(to, contracts)]);
-  return ['The call of ', ...calls.slice(1), ` failed on rollup ${chainId}, and gave no reason.`];
+  return ['The call to ', ...calls.slice(1), ` reverted on rollup ${chainId} without a reason.`];
 }
 
 function missingMessage(header, legs) {
@@ -168,8 +168,8 @@ function callWords(call, contracts) {
 }
 
 const secret = (report) => panel('legs', 'Legs', el('p', { class: 'empty' }, report.final
-  ? 'The legs stay secret, because the xT did not commit and they may hold signatures that are still valid.'
-  : 'The legs stay secret until the xT commits.'));
+  ? 'The legs are hidden because the xT did not commit, and they may contain signatures that are still valid.'
+  : 'The legs are hidden until the xT commits.'));
 
 function traffic(report, legs) {
   if (!report.results) return panel('messages', 'Calls and messages', hint('The results have not arrived yet.'));
@@ -208,7 +208,7 @@ function legCall(network, leg, call, receipt, block) {
     receipt?.logs.length > 0
       ? details(`logs-${leg.chainId}-${call.index}`, plural(receipt.logs.length, 'log'), logList(receipt.logs, leg.contracts))
       : null,
-    receipt?.logsCut ? hint('It has more logs than these. The transaction’s page shows them once it is in a block.') : null);
+    receipt?.logsCut ? hint('Some logs are omitted. The transaction’s page shows all of them once it is in a block.') : null);
 }
 
 function timeline(events) {

@@ -37,7 +37,7 @@ export async function address({ network, query }, account) {
   show(
     title('Address', account, spaced(elsewhere)),
     panel('list', 'Cross-rollup transactions', list(query, page, role, 'Role'),
-      hint('This list has the xTs that the address has signed, and the committed ones that call it or hold its orders. ',
+      hint('This list shows the xTs that the address has signed, and the committed ones that call it or hold its orders. ',
         'An order that was refused or has failed moved no tokens, and is not listed.')));
 }
 

@@ -123,9 +123,9 @@ class ConsoleIT {
     browser.visit(console().resolve("/xt/" + aborted));
     browser.awaitText(
         ".failure-words",
-        "Transfers from rollup 77777 would mint 160 in all, but the token’s limit is 100.");
+        "Transfers from rollup 77777 would mint 160 in total, but the token’s limit is 100.");
     assertThat(browser.text("#failed-call")).endsWith("calls serve on CallRouter");
-    assertThat(browser.text("#legs")).contains("stay secret");
+    assertThat(browser.text("#legs")).contains("are hidden");
     assertThat(browser.text("#summary"))
         .isEqualTo("This xT did not commit, so it moved no tokens and cost no fee.");
     assertThat(texts(".step-name")).endsWith("Aborted").doesNotContain("Committed", "Final");
@@ -178,7 +178,7 @@ class ConsoleIT {
     assertThat(browser.complaints()).isEmpty();
   }
 
-  /** Sends ether that arrives as real ether, and ether that two exchanges take there and back. */
+  /** Sends ether that arrives as native ETH, and ether that two exchanges take there and back. */
   private void explainsReserves(DevKey owner, Address receiver) {
     var onB = new NodeClient(network.console().rpcUrl(B));
     var wrapper = onB.read(BRIDGE, BridgeContract.wrapperOf(A, ETHER));
@@ -186,7 +186,7 @@ class ConsoleIT {
     visitCall(owner, ReserveContract.exchangeAll(reserve, wrapper, receiver));
     browser.awaitParts(
         "#summary",
-        "paying 0.2498 ETH to " + shortly(receiver) + " on rollup 88888, as real ether.",
+        "paying 0.2498 ETH to " + shortly(receiver) + " on rollup 88888, as native ETH.",
         " ETH for gas.");
     look("ether");
 
@@ -204,7 +204,7 @@ class ConsoleIT {
         "gave 0.2498 ETH for 0.25 ETH.77777.",
         "The account called the fallback function on " + shortly(pool),
         "gave 0.2497 ETH.77777 for 0.2498 ETH.",
-        "0.2497 ETH came back to " + shortly(owner.address()) + " on rollup 77777, as real ether.");
+        "0.2497 ETH came back to " + shortly(owner.address()) + " on rollup 77777, as native ETH.");
     look("route");
     search(pool.toString());
     browser.awaitParts(".rows tr:has(a[href='/xt/" + xt + "'])", "Called in an xT of");
@@ -226,7 +226,7 @@ class ConsoleIT {
     browser.awaitParts(
         "#summary",
         from + " sent 0.25 ETH from rollup 77777 to " + shortly(receiver) + " on rollup 88888.",
-        "On rollup 88888, ETH.77777 is a wrapper, not real ether. Its home is rollup 77777.",
+        "On rollup 88888, ETH.77777 is a wrapped token, not native ETH. It was issued on rollup 77777.",
         " ETH for gas.");
 
     var transfer = TokenContract.transfer(receiver, BigInteger.ZERO);
@@ -234,7 +234,7 @@ class ConsoleIT {
     browser.awaitParts(
         "#summary",
         shortly(target) + " on rollup 88888, and called transfer on it.",
-        "0.25 ETH came back to " + shortly(receiver) + " on rollup 77777, as real ether.",
+        "0.25 ETH came back to " + shortly(receiver) + " on rollup 77777, as native ETH.",
         " ETH for gas.");
     assertThat(texts(".hop-title"))
         .containsExactly("Call of transfer, with tokens", "Return from transfer, with tokens");
@@ -256,9 +256,9 @@ class ConsoleIT {
             .sign());
     browser.awaitText(
         ".failure-words",
-        "The call of deposit on "
+        "The call to deposit on "
             + shortly(target)
-            + " failed on rollup 88888, and gave no reason.");
+            + " reverted on rollup 88888 without a reason.");
     look("bare");
   }
 

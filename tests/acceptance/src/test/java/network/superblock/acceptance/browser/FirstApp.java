@@ -158,7 +158,7 @@ public final class FirstApp implements AutoCloseable {
         "The account called multicall on",
         "0.0993",
         "ETH came back to " + who,
-        "as real ether.",
+        "as native ETH.",
         "The fee was");
     pictures(browser, "explorer");
     browser.awaitParts("#legs", "calls execute on Orders", "calls serve on CallRouter");
@@ -222,7 +222,7 @@ public final class FirstApp implements AutoCloseable {
     button.click();
   }
 
-  /** Swaps, and checks the page's words against the user's real ether and GOLD on A. */
+  /** Swaps, and checks the page's words against the user's native ETH and GOLD on A. */
   private void swapTenGold(Browser browser, String minimum, String bought, String ether) {
     var before = gold();
     swap(browser, minimum);
@@ -232,7 +232,7 @@ public final class FirstApp implements AutoCloseable {
     browser.awaitText("#GOLD", shown(gold()));
     var fee = before.subtract(gold()).subtract(BigInteger.TEN.pow(19));
     assertThat(fee).as("the relayer's fee").isPositive();
-    browser.awaitParts(".done p", "The relayer took %s GOLD.".formatted(shown(fee)));
+    browser.awaitParts(".done p", "The relayer charged %s GOLD.".formatted(shown(fee)));
   }
 
   private static String shown(BigInteger amount) {
