@@ -15,8 +15,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: No slot-service replica leads.
-              action: Look at the replicas' logs and at Kafka; without a leader no xT starts.
+              summary: slot-service has no leader, so no xT can start.
+              action: Check the replicas' logs and their connection to Kafka.
               runbook: docs/operators/alerts.md#noleader
   - name: one replica leads, then the other
     interval: 5s
@@ -38,7 +38,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: No slot has started for more than a minute.
-              action: Look at slot-service's log and health (L1, Kafka), and at the clocks.
+              action: Check slot-service's log, its connections to L1 and Kafka, and the clocks.
               runbook: docs/operators/alerts.md#slotsstalled
   - name: one slot closes without a rollup
     interval: 5s
@@ -53,8 +53,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, chain: "1" }
             exp_annotations:
-              summary: What a rollup shares with others cannot settle.
-              action: Find the rollup with outstanding xTs by superblock slots, and look at its sequencer and its execution client.
+              summary: A rollup is being left out of superblocks because a committed xT is not yet included.
+              action: Find the lagging rollup in superblock_xts_outstanding, and check its sequencer and execution client.
               runbook: docs/operators/alerts.md#rollupholdsupsettlement
       - { eval_time: 6m, alertname: RollupHoldsUpSettlement, exp_alerts: [] }
   - name: xTs time out, or abort for other reasons
@@ -69,8 +69,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn }
             exp_annotations:
-              summary: xTs abort because votes do not come in time.
-              action: superblock tail slot --type decided names the unresponsive chain; look at its sequencer and node.
+              summary: xTs are timing out while they wait for votes.
+              action: superblock tail slot --type decided shows the unresponsive rollup. Check its sequencer and execution client.
               runbook: docs/operators/alerts.md#xtstimeout
   - name: an xT waits for long
     interval: 5s
@@ -84,8 +84,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn }
             exp_annotations:
-              summary: xTs wait for more than two minutes.
-              action: More xTs come than the chains they touch can take; or none starts (see NoLeader).
+              summary: An xT has been queued for over two minutes.
+              action: Check whether its rollups are overloaded or stalled, and that slot-service has a leader.
               runbook: docs/operators/alerts.md#queuegrowsold
   - name: the queue cannot read the accounts of one rollup
     interval: 1m
@@ -101,7 +101,7 @@ tests:
           - exp_labels: { severity: warn, chain: "1" }
             exp_annotations:
               summary: The queue admits xTs of chain 1 without checking their funds.
-              action: Make sure that the queue reaches the endpoint that this rollup has registered.
+              action: Check that the queue can reach the rollup's registered endpoint.
               runbook: docs/operators/alerts.md#queuecannotreadaccounts
   - name: the planning node of one rollup is behind
     interval: 1m
@@ -116,8 +116,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, chain: "1" }
             exp_annotations:
-              summary: Simulations on chain 1 fail, so none of its xTs is planned or prepared.
-              action: The label result of superblock_queue_planning_calls says whether to mend the node or the mailbox.
+              summary: Simulations on chain 1 are failing, so its xTs cannot be planned or prepared.
+              action: The result label of superblock_queue_planning_calls_total shows whether the node or the mailbox is at fault.
               runbook: docs/operators/alerts.md#planningnodefails
   - name: the planning node of one rollup is slow, and that of another one only now and then
     interval: 1m
@@ -132,8 +132,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, chain: "1" }
             exp_annotations:
-              summary: Most rounds of plans on chain 1 take over a second.
-              action: Give the rollup's planning node more CPU, or a shorter way to the queue.
+              summary: Most simulations on chain 1 take over a second.
+              action: Give the rollup's planning node more CPU, or move it closer to the queue.
               runbook: docs/operators/alerts.md#planningnodeslow
   - name: one rollup contradicts its plans, a busy one some, a quiet one a few, and one finds them stale
     interval: 1m
@@ -151,7 +151,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, chain: "1" }
             exp_annotations:
-              summary: The sequencer of chain 1 votes against most plans that were made for its state.
+              summary: The sequencer of chain 1 votes against most xTs that passed simulation on the same state.
               action: Check that the rollup's planning node runs the same client version and forks as its sequencer.
               runbook: docs/operators/alerts.md#planscontradicted
   - name: a record is refused
@@ -166,8 +166,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, topic: sbcp.vote, reason: unknown_key }
             exp_annotations:
-              summary: Records were refused.
-              action: "superblock tail <topic>.dlt says which and why; an unknown key may be one that was just registered."
+              summary: A service has rejected Kafka records.
+              action: superblock tail <topic>.dlt shows the records and the reasons. An unknown key may have just been registered.
               runbook: docs/operators/alerts.md#deadletters
       - { eval_time: 13m, alertname: DeadLetters, exp_alerts: [] }
   - name: a sequencer raises its first alarm, and no other for a while
@@ -181,8 +181,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, kind: BlockRejected }
             exp_annotations:
-              summary: A sequencer reports what a person must look at.
-              action: GET /api/v1/sequencer and its log say what it is.
+              summary: A sequencer has reported a fault.
+              action: GET /api/v1/sequencer and the sequencer's log show the alarm.
               runbook: docs/operators/alerts.md#sequenceralarm
       - { eval_time: 8m, alertname: SequencerAlarm, exp_alerts: [] }
   - name: one rollup makes a block a second, another one none any more
@@ -198,8 +198,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, replica: sequencer/2 }
             exp_annotations:
-              summary: A rollup has made no block for a minute.
-              action: Look at its execution client, at its sequencer, and at op-node if it has one.
+              summary: A rollup has not produced a block for over a minute.
+              action: Check its execution client, its sequencer, and op-node if it has one.
               runbook: docs/operators/alerts.md#rollupstalled
   - name: one rollup misses two slots, another one all
     interval: 5s
@@ -213,8 +213,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, chain: "2" }
             exp_annotations:
-              summary: The network has accepted no block of a rollup for more than a minute.
-              action: Check the rollup's sequencer or tell its team. If no rollup responds, check block-store-service.
+              summary: The network has not accepted a block from a rollup for over a minute.
+              action: Check the rollup's sequencer or contact its team. If all rollups are affected, check block-store-service.
               runbook: docs/operators/alerts.md#rollupunresponsive
   - name: one rollup is late once, another one always
     interval: 5s
@@ -228,8 +228,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, replica: sequencer/2 }
             exp_annotations:
-              summary: A rollup's blocks are late again and again.
-              action: Look at the load of its execution client. An OP rollup's block may also wait for a late decision.
+              summary: A rollup's blocks are repeatedly late.
+              action: Check the execution client's load. An OP Stack block may also be waiting for a delayed decision.
               runbook: docs/operators/alerts.md#blockslate
   - name: one rollup has fallen back long ago, another one now
     interval: 5s
@@ -243,8 +243,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, replica: sequencer/2 }
             exp_annotations:
-              summary: A rollup has made a block without its users' transactions.
-              action: The sequencer's log names the blocks. Look at the load of its execution client, and at slow transactions.
+              summary: A rollup has produced a fallback block without mempool transactions.
+              action: The sequencer logs each fallback. Check the execution client's load, and look for slow transactions.
               runbook: docs/operators/alerts.md#blocksfallback
   - name: a sequencer withholds blocks for a moment, then for longer
     interval: 5s
@@ -257,8 +257,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, replica: sequencer/1 }
             exp_annotations:
-              summary: A rollup makes blocks that nobody else sees.
-              action: Its sequencer waits for the publisher's response. Check Kafka, and whether a slot-service leads.
+              summary: A sequencer is producing blocks but not sending them.
+              action: The sequencer is waiting for the publisher. Check Kafka, and that slot-service has a leader.
               runbook: docs/operators/alerts.md#blockswithheld
   - name: the slot topic loses records, which are restored
     interval: 5s
@@ -272,8 +272,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: Kafka has lost the last records of the slot topic.
-              action: Look at the brokers' logs, disks and replicas, then run superblock restore-log. No xT starts before.
+              summary: Kafka has lost the latest records of the slot topic, so no xT can start.
+              action: Check the brokers' logs, disks and replicas, then run superblock restore-log.
               runbook: docs/operators/alerts.md#slottopiclostrecords
       - { eval_time: 60s, alertname: SlotTopicLostRecords, exp_alerts: [] }
   - name: a verifying client disagrees once
@@ -288,8 +288,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: A verifying client found a block invalid that its rollup's client had built.
-              action: The rollup's sequencer lies, or one of the two clients has a fault. superblock tail block-verdict names the block.
+              summary: A verifying client has found a rollup's block invalid.
+              action: Either the sequencer is dishonest or an execution client is faulty. superblock tail block-verdict shows the block.
               runbook: docs/operators/alerts.md#executiondisputed
       - { eval_time: 8m, alertname: ExecutionDisputed, exp_alerts: [] }
   - name: a committed xT is missing from a rollup and cannot be restored
@@ -304,7 +304,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: A committed xT is missing from a rollup and cannot be restored.
-              action: superblock tail block-verdict names it. Tell the teams of its rollups.
+              action: superblock tail block-verdict shows the xT. Contact the teams of its rollups.
               runbook: docs/operators/alerts.md#xtbroken
   - name: two rollups run no xT with each other
     interval: 5s
@@ -317,8 +317,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, chain: "1", peer: "2" }
             exp_annotations:
-              summary: Two rollups run no xT with each other.
-              action: Find the cause, make good any loss, and only then have both admins run superblock rollup reset-roots.
+              summary: xTs between two rollups are suspended.
+              action: Find the cause and cover any loss. Only then should both admins run superblock rollup reset-roots.
               runbook: docs/operators/alerts.md#pairsuspended
   - name: a sequencer has reported a rewind that the network cannot follow
     interval: 5s
@@ -331,8 +331,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: A sequencer has reported a rewind that the network cannot follow.
-              action: superblock tail block-verdict names the rollup. Compare its chain with a node that reads only L1.
+              summary: The block store has rejected a sequencer's report of a reorg.
+              action: superblock tail block-verdict shows the rollup. Compare its chain with a node that derives only from L1.
               runbook: docs/operators/alerts.md#rewindrefused
   - name: a verifying client starts again, another one stays away
     interval: 5s
@@ -346,8 +346,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, chain: "2" }
             exp_annotations:
-              summary: A rollup's verifying client gives no verdict.
-              action: None of its blocks is accepted, so it takes no xT. Look whether the client is away or syncing.
+              summary: A rollup's verifying client is not verifying blocks, so the rollup cannot take part in xTs.
+              action: Check whether the client is down or syncing.
               runbook: docs/operators/alerts.md#verifyingclientunresponsive
   - name: one sender's clock is ahead of its readers' for a while
     interval: 5s
@@ -363,7 +363,7 @@ tests:
           - exp_labels: { severity: warn, sender: sequencer/77777 }
             exp_annotations:
               summary: A service's clock is ahead of another's.
-              action: Synchronise the sender's machine; where one pod says so of all senders, that pod's own.
+              action: Synchronize the sender's clock. If a single pod reports all senders, synchronize that pod's clock instead.
               runbook: docs/operators/alerts.md#clocksdisagree
       - { eval_time: 5m, alertname: ClocksDisagree, exp_alerts: [] }
   - name: publishing halts
@@ -379,7 +379,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: superblock-service found a mismatch and has stopped publishing.
-              action: Superblock 41 is the last valid one. When the cause is known, settlement rolls back to it.
+              action: Superblock 41 is the last valid one. Find the cause, then roll settlement back to it.
               runbook: docs/operators/alerts.md#publishinghalted
   - name: publishing is stuck, for a moment and then for good
     interval: 5s
@@ -393,8 +393,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: A superblock does not get onto L1.
-              action: Look at the publisher's balance, the fee cap and the L1 node.
+              summary: A superblock is not reaching L1.
+              action: Check the publishing account's balance, the fee cap and the L1 node.
               runbook: docs/operators/alerts.md#publishingstuck
   - name: finality lags behind
     interval: 5s
@@ -409,8 +409,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn }
             exp_annotations:
-              summary: Published superblocks do not become final.
-              action: Look whether L1 itself finalizes.
+              summary: Published superblocks are not being finalized.
+              action: Check whether L1 is finalizing, and whether your L1 node is in sync.
               runbook: docs/operators/alerts.md#finalitylags
   - name: L1 reorgs
     interval: 5s
@@ -423,8 +423,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn }
             exp_annotations:
-              summary: A superblock lost its L1 block.
-              action: It is sent again by itself; look whether it gets included.
+              summary: An L1 reorg has dropped a superblock.
+              action: superblock-service resends it automatically. Check that it is included again.
               runbook: docs/operators/alerts.md#l1reorged
       - { eval_time: 15m, alertname: L1Reorged, exp_alerts: [] }
   - name: one superblock is rebuilt
@@ -438,8 +438,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn }
             exp_annotations:
-              summary: The leader built a wrong superblock, which was refused and is built again.
-              action: Find the cause in superblock-service's log. A second one within a day stops publishing.
+              summary: slot-service built a wrong superblock, which was rejected and is being rebuilt.
+              action: Find the cause in superblock-service's log. A second occurrence within a day stops publishing.
               runbook: docs/operators/alerts.md#superblockrebuilt
       - { eval_time: 15m, alertname: SuperblockRebuilt, exp_alerts: [] }
   - name: L1 is away for a moment, then for good
@@ -454,7 +454,7 @@ tests:
           - exp_labels: { severity: page, service: slot-service }
             exp_annotations:
               summary: A service cannot use L1.
-              action: Look at the L1 node; /actuator/health/dependencies of the service has the reason.
+              action: Check the L1 node. The service's /actuator/health/dependencies shows the cause.
               runbook: docs/operators/alerts.md#l1unavailable
   - name: Kafka is away for a moment, Postgres for good
     interval: 5s
@@ -469,7 +469,7 @@ tests:
           - exp_labels: { severity: page, service: xt-queue-service, dependency: postgres }
             exp_annotations:
               summary: A service cannot use Kafka, Postgres or its execution client.
-              action: Look at the dependency in the label; /actuator/health/dependencies of the service has the reason.
+              action: Check the dependency in the label. The service's /actuator/health/dependencies shows the cause.
               runbook: docs/operators/alerts.md#dependencyunavailable
   - name: one gateway of two dies
     interval: 5s
@@ -484,7 +484,7 @@ tests:
           - exp_labels: { severity: page, replica: p2p-gateway/a }
             exp_annotations:
               summary: A p2p-gateway no longer responds to Prometheus.
-              action: Look at its pod and its log.
+              action: Check the gateway's pod and log.
               runbook: docs/operators/alerts.md#gatewaydown
   - name: a gateway has peers and stays behind, another has none
     interval: 30s
@@ -500,8 +500,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, chain: "1" }
             exp_annotations:
-              summary: A p2p-gateway has peers and does not catch up with them.
-              action: Make sure that its peers carry the chain in the label.
+              summary: A p2p-gateway is not catching up with its peers.
+              action: Check that its peers serve the chain in the label.
               runbook: docs/operators/alerts.md#gatewaybehind
       - { eval_time: 8m, alertname: GatewayLostItsPeers, exp_alerts: [] }
   - name: a gateway loses its peers, another never had any
@@ -516,8 +516,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, instance: a }
             exp_annotations:
-              summary: A p2p-gateway had peers and has none any more.
-              action: Nobody hears its promises. Look at the way from it to port 9000 of its static peers.
+              summary: A p2p-gateway has lost all peers, so its preconfirmations are not delivered.
+              action: Check that it can reach port 9000 of its static peers.
               runbook: docs/operators/alerts.md#gatewaylostitspeers
   - name: a gateway refuses one preconfirmation, and publishes many
     interval: 30s
@@ -532,7 +532,7 @@ tests:
           - exp_labels: { severity: warn, replica: a }
             exp_annotations:
               summary: A p2p-gateway refuses to publish a sequencer's preconfirmations.
-              action: Its log names the chain and the reason. Compare its settings with the sequencer's.
+              action: Its log shows the chain and the reason. Compare its settings with the sequencer's.
               runbook: docs/operators/alerts.md#preconfirmationsrefused
       - { eval_time: 15m, alertname: PreconfirmationsRefused, exp_alerts: [] }
   - name: a schedule reaches five minutes far and goes no further
@@ -547,8 +547,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, chain: "1" }
             exp_annotations:
-              summary: A chain's schedule has ended, and no promise of it can be validated.
-              action: Look at the address in the gateway's setting schedule; its log says what it returns.
+              summary: A chain's signer schedule has run out, so its preconfirmations cannot be validated.
+              action: Check the URL in the gateway's schedule setting. The gateway logs why it cannot fetch the schedule.
               runbook: docs/operators/alerts.md#scheduleends
   - name: the queue dies
     interval: 1m
@@ -565,7 +565,7 @@ tests:
           - exp_labels: { severity: page, service: xt-queue-service }
             exp_annotations:
               summary: No replica of a service responds to Prometheus.
-              action: Look at the pods and the log of the service.
+              action: Check the service's pods and logs.
               runbook: docs/operators/alerts.md#servicedown
   - name: the relayer restarts, and later dies
     interval: 30s
@@ -584,7 +584,7 @@ tests:
           - exp_labels: { severity: page, service: relayer-service }
             exp_annotations:
               summary: No replica of a service responds to Prometheus.
-              action: Look at the pods and the log of the service.
+              action: Check the service's pods and logs.
               runbook: docs/operators/alerts.md#servicedown
   - name: an L1 endpoint fails for a moment, then for good
     interval: 1m
@@ -597,8 +597,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, endpoint: "2" }
             exp_annotations:
-              summary: One of the L1 endpoints lags or fails.
-              action: The log of each service has the reason.
+              summary: An L1 endpoint is lagging or failing.
+              action: Each service logs the reason.
               runbook: docs/operators/alerts.md#l1endpointleftout
   - name: an account spends 4,320 in three days
     interval: 1m
@@ -612,8 +612,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, account: publisher }
             exp_annotations:
-              summary: An account has money for less than three days.
-              action: Send ether to the address in the label.
+              summary: An account will run out of ETH within three days.
+              action: Send ETH to the address in the label.
               runbook: docs/operators/alerts.md#balancelow
   - name: the relayer's ether runs out on one rollup, is refilled on another, and just suffices on a third
     interval: 1m
@@ -628,8 +628,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, chain: "1", address: "0xa1" }
             exp_annotations:
-              summary: A key of the relayer has ether for fewer than 20 orders on a rollup, or its balance is unknown.
-              action: Send ether to the address in the label. Without one, the relayer's log says why it cannot read.
+              summary: A relayer account can pay for fewer than 20 orders on a rollup, or its balance is unknown.
+              action: Send ETH to the address in the label. If there is no address, check the relayer's log.
               runbook: docs/operators/alerts.md#relayerfundslow
   - name: the audit reads for three minutes, finds a split, and is gone later
     interval: 1m
@@ -644,14 +644,14 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, finding: split-xt }
             exp_annotations:
-              summary: The audit has found that the network broke a promise.
-              action: Read the watchdog's log, which names the rollups and the xT or the head.
+              summary: The audit has found a violation of the network's guarantees.
+              action: The watchdog's log lists the affected rollups and xT or block.
               runbook: docs/operators/alerts.md#auditfinding
       - eval_time: 18m
         alertname: AuditIncomplete
         exp_alerts:
           - exp_labels: { severity: warn }
             exp_annotations:
-              summary: The audit cannot check everything, or its watchdog is gone.
-              action: Read the lines of the watchdog's log that start with unchecked.
+              summary: The audit cannot check everything, or its watchdog is down.
+              action: In the watchdog's log, read the lines that start with unchecked.
               runbook: docs/operators/alerts.md#auditincomplete

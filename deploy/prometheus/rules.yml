@@ -9,8 +9,8 @@ groups:
         for: 15s
         labels: { severity: page }
         annotations:
-          summary: No slot-service replica leads.
-          action: Look at the replicas' logs and at Kafka; without a leader no xT starts.
+          summary: slot-service has no leader, so no xT can start.
+          action: Check the replicas' logs and their connection to Kafka.
           runbook: docs/operators/alerts.md#noleader
       - alert: ServiceDown
         # A network needs no relayer, so the rule misses one only if it was there in the last day.
@@ -26,7 +26,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: No replica of a service responds to Prometheus.
-          action: Look at the pods and the log of the service.
+          action: Check the service's pods and logs.
           runbook: docs/operators/alerts.md#servicedown
       - alert: DependencyUnavailable
         expr: min by (service, dependency) (superblock_dependency_available{dependency!="l1"}) == 0
@@ -34,7 +34,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: A service cannot use Kafka, Postgres or its execution client.
-          action: Look at the dependency in the label; /actuator/health/dependencies of the service has the reason.
+          action: Check the dependency in the label. The service's /actuator/health/dependencies shows the cause.
           runbook: docs/operators/alerts.md#dependencyunavailable
       - alert: SlotsStalled
         expr: changes(max(superblock_slot_number)[1m:5s]) == 0
@@ -42,21 +42,21 @@ groups:
         labels: { severity: page }
         annotations:
           summary: No slot has started for more than a minute.
-          action: Look at slot-service's log and health (L1, Kafka), and at the clocks.
+          action: Check slot-service's log, its connections to L1 and Kafka, and the clocks.
           runbook: docs/operators/alerts.md#slotsstalled
       - alert: RollupHoldsUpSettlement
         expr: max by (chain) (increase(superblock_slot_left_out_total[2m])) > 0
         labels: { severity: warn }
         annotations:
-          summary: What a rollup shares with others cannot settle.
-          action: Find the rollup with outstanding xTs by superblock slots, and look at its sequencer and its execution client.
+          summary: A rollup is being left out of superblocks because a committed xT is not yet included.
+          action: Find the lagging rollup in superblock_xts_outstanding, and check its sequencer and execution client.
           runbook: docs/operators/alerts.md#rollupholdsupsettlement
       - alert: SlotTopicLostRecords
         expr: max(superblock_slot_records_lost) > 0
         labels: { severity: page }
         annotations:
-          summary: Kafka has lost the last records of the slot topic.
-          action: Look at the brokers' logs, disks and replicas, then run superblock restore-log. No xT starts before.
+          summary: Kafka has lost the latest records of the slot topic, so no xT can start.
+          action: Check the brokers' logs, disks and replicas, then run superblock restore-log.
           runbook: docs/operators/alerts.md#slottopiclostrecords
   - name: superblock-rollups
     rules:
@@ -68,8 +68,8 @@ groups:
         for: 15s
         labels: { severity: page }
         annotations:
-          summary: A rollup has made no block for a minute.
-          action: Look at its execution client, at its sequencer, and at op-node if it has one.
+          summary: A rollup has not produced a block for over a minute.
+          action: Check its execution client, its sequencer, and op-node if it has one.
           runbook: docs/operators/alerts.md#rollupstalled
       - alert: RollupUnresponsive
         # slot-service measures this, so it also covers a sequencer that this Prometheus does not scrape.
@@ -77,31 +77,31 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: The network has accepted no block of a rollup for more than a minute.
-          action: Check the rollup's sequencer or tell its team. If no rollup responds, check block-store-service.
+          summary: The network has not accepted a block from a rollup for over a minute.
+          action: Check the rollup's sequencer or contact its team. If all rollups are affected, check block-store-service.
           runbook: docs/operators/alerts.md#rollupunresponsive
       - alert: BlocksLate
         expr: max by (replica) (superblock_sequencer_block_delay_seconds_max) > 0.25
         for: 5m
         labels: { severity: warn }
         annotations:
-          summary: A rollup's blocks are late again and again.
-          action: Look at the load of its execution client. An OP rollup's block may also wait for a late decision.
+          summary: A rollup's blocks are repeatedly late.
+          action: Check the execution client's load. An OP Stack block may also be waiting for a delayed decision.
           runbook: docs/operators/alerts.md#blockslate
       - alert: BlocksFallBack
         expr: sum by (replica) (increase(superblock_sequencer_fallbacks_total[5m])) > 0
         labels: { severity: warn }
         annotations:
-          summary: A rollup has made a block without its users' transactions.
-          action: The sequencer's log names the blocks. Look at the load of its execution client, and at slow transactions.
+          summary: A rollup has produced a fallback block without mempool transactions.
+          action: The sequencer logs each fallback. Check the execution client's load, and look for slow transactions.
           runbook: docs/operators/alerts.md#blocksfallback
       - alert: BlocksWithheld
         expr: max by (replica) (superblock_sequencer_withheld) > 0
         for: 30s
         labels: { severity: warn }
         annotations:
-          summary: A rollup makes blocks that nobody else sees.
-          action: Its sequencer waits for the publisher's response. Check Kafka, and whether a slot-service leads.
+          summary: A sequencer is producing blocks but not sending them.
+          action: The sequencer is waiting for the publisher. Check Kafka, and that slot-service has a leader.
           runbook: docs/operators/alerts.md#blockswithheld
       - alert: SequencerAlarm
         expr: >-
@@ -110,44 +110,44 @@ groups:
             or increase(superblock_sequencer_alarms_total[5m])) > 0
         labels: { severity: page }
         annotations:
-          summary: A sequencer reports what a person must look at.
-          action: GET /api/v1/sequencer and its log say what it is.
+          summary: A sequencer has reported a fault.
+          action: GET /api/v1/sequencer and the sequencer's log show the alarm.
           runbook: docs/operators/alerts.md#sequenceralarm
       - alert: ExecutionDisputed
         expr: sum(superblock_blocks_verdicts_total{reason="invalid_execution"}) - (sum(superblock_blocks_verdicts_total{reason="invalid_execution"} offset 5m) or vector(0)) > 0
         labels: { severity: page }
         annotations:
-          summary: A verifying client found a block invalid that its rollup's client had built.
-          action: The rollup's sequencer lies, or one of the two clients has a fault. superblock tail block-verdict names the block.
+          summary: A verifying client has found a rollup's block invalid.
+          action: Either the sequencer is dishonest or an execution client is faulty. superblock tail block-verdict shows the block.
           runbook: docs/operators/alerts.md#executiondisputed
       - alert: XtBroken
         expr: sum(superblock_blocks_verdicts_total{verdict="broken"}) - (sum(superblock_blocks_verdicts_total{verdict="broken"} offset 5m) or vector(0)) > 0
         labels: { severity: page }
         annotations:
           summary: A committed xT is missing from a rollup and cannot be restored.
-          action: superblock tail block-verdict names it. Tell the teams of its rollups.
+          action: superblock tail block-verdict shows the xT. Contact the teams of its rollups.
           runbook: docs/operators/alerts.md#xtbroken
       - alert: PairSuspended
         expr: max by (chain, peer) (superblock_pair_suspended) > 0
         labels: { severity: page }
         annotations:
-          summary: Two rollups run no xT with each other.
-          action: Find the cause, make good any loss, and only then have both admins run superblock rollup reset-roots.
+          summary: xTs between two rollups are suspended.
+          action: Find the cause and cover any loss. Only then should both admins run superblock rollup reset-roots.
           runbook: docs/operators/alerts.md#pairsuspended
       - alert: RewindRefused
         expr: sum(superblock_blocks_verdicts_total{reason=~"below_finalized|invalid_rewind"}) - (sum(superblock_blocks_verdicts_total{reason=~"below_finalized|invalid_rewind"} offset 5m) or vector(0)) > 0
         labels: { severity: page }
         annotations:
-          summary: A sequencer has reported a rewind that the network cannot follow.
-          action: superblock tail block-verdict names the rollup. Compare its chain with a node that reads only L1.
+          summary: The block store has rejected a sequencer's report of a reorg.
+          action: superblock tail block-verdict shows the rollup. Compare its chain with a node that derives only from L1.
           runbook: docs/operators/alerts.md#rewindrefused
       - alert: VerifyingClientUnresponsive
         expr: max by (chain) (superblock_verifying_client_unresponsive) > 0
         for: 30s
         labels: { severity: page }
         annotations:
-          summary: A rollup's verifying client gives no verdict.
-          action: None of its blocks is accepted, so it takes no xT. Look whether the client is away or syncing.
+          summary: A rollup's verifying client is not verifying blocks, so the rollup cannot take part in xTs.
+          action: Check whether the client is down or syncing.
           runbook: docs/operators/alerts.md#verifyingclientunresponsive
   - name: superblock-xts
     rules:
@@ -155,16 +155,16 @@ groups:
         expr: sum(rate(superblock_scp_decisions_total{outcome="timeout"}[5m])) > 0.1
         labels: { severity: warn }
         annotations:
-          summary: xTs abort because votes do not come in time.
-          action: superblock tail slot --type decided names the unresponsive chain; look at its sequencer and node.
+          summary: xTs are timing out while they wait for votes.
+          action: superblock tail slot --type decided shows the unresponsive rollup. Check its sequencer and execution client.
           runbook: docs/operators/alerts.md#xtstimeout
       - alert: QueueGrowsOld
         expr: max(superblock_queue_oldest_seconds) > 120
         for: 1m
         labels: { severity: warn }
         annotations:
-          summary: xTs wait for more than two minutes.
-          action: More xTs come than the chains they touch can take; or none starts (see NoLeader).
+          summary: An xT has been queued for over two minutes.
+          action: Check whether its rollups are overloaded or stalled, and that slot-service has a leader.
           runbook: docs/operators/alerts.md#queuegrowsold
       - alert: QueueCannotReadAccounts
         expr: >-
@@ -174,7 +174,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: The queue admits xTs of chain {{ $labels.chain }} without checking their funds.
-          action: Make sure that the queue reaches the endpoint that this rollup has registered.
+          action: Check that the queue can reach the rollup's registered endpoint.
           runbook: docs/operators/alerts.md#queuecannotreadaccounts
       - alert: PlanningNodeFails
         expr: >-
@@ -183,8 +183,8 @@ groups:
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: Simulations on chain {{ $labels.chain }} fail, so none of its xTs is planned or prepared.
-          action: The label result of superblock_queue_planning_calls says whether to mend the node or the mailbox.
+          summary: Simulations on chain {{ $labels.chain }} are failing, so its xTs cannot be planned or prepared.
+          action: The result label of superblock_queue_planning_calls_total shows whether the node or the mailbox is at fault.
           runbook: docs/operators/alerts.md#planningnodefails
       - alert: PlanningNodeSlow
         expr: >-
@@ -193,8 +193,8 @@ groups:
         for: 5m
         labels: { severity: warn }
         annotations:
-          summary: Most rounds of plans on chain {{ $labels.chain }} take over a second.
-          action: Give the rollup's planning node more CPU, or a shorter way to the queue.
+          summary: Most simulations on chain {{ $labels.chain }} take over a second.
+          action: Give the rollup's planning node more CPU, or move it closer to the queue.
           runbook: docs/operators/alerts.md#planningnodeslow
       - alert: PlansContradicted
         expr: >-
@@ -204,7 +204,7 @@ groups:
         for: 5m
         labels: { severity: warn }
         annotations:
-          summary: The sequencer of chain {{ $labels.chain }} votes against most plans that were made for its state.
+          summary: The sequencer of chain {{ $labels.chain }} votes against most xTs that passed simulation on the same state.
           action: Check that the rollup's planning node runs the same client version and forks as its sequencer.
           runbook: docs/operators/alerts.md#planscontradicted
       - alert: DeadLetters
@@ -214,8 +214,8 @@ groups:
             or increase(superblock_dead_letters_total[5m])) > 0
         labels: { severity: warn }
         annotations:
-          summary: Records were refused.
-          action: superblock tail <topic>.dlt says which and why; an unknown key may be one that was just registered.
+          summary: A service has rejected Kafka records.
+          action: superblock tail <topic>.dlt shows the records and the reasons. An unknown key may have just been registered.
           runbook: docs/operators/alerts.md#deadletters
       - alert: ClocksDisagree
         expr: max by (sender) (superblock_clock_ahead_seconds_max) > 0.5
@@ -223,7 +223,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: A service's clock is ahead of another's.
-          action: Synchronise the sender's machine; where one pod says so of all senders, that pod's own.
+          action: Synchronize the sender's clock. If a single pod reports all senders, synchronize that pod's clock instead.
           runbook: docs/operators/alerts.md#clocksdisagree
   - name: superblock-l1
     rules:
@@ -233,15 +233,15 @@ groups:
         labels: { severity: page }
         annotations:
           summary: A service cannot use L1.
-          action: Look at the L1 node; /actuator/health/dependencies of the service has the reason.
+          action: Check the L1 node. The service's /actuator/health/dependencies shows the cause.
           runbook: docs/operators/alerts.md#l1unavailable
       - alert: L1EndpointLeftOut
         expr: min by (endpoint) (superblock_l1_endpoint_usable) == 0
         for: 5m
         labels: { severity: warn }
         annotations:
-          summary: One of the L1 endpoints lags or fails.
-          action: The log of each service has the reason.
+          summary: An L1 endpoint is lagging or failing.
+          action: Each service logs the reason.
           runbook: docs/operators/alerts.md#l1endpointleftout
       - alert: BalanceLow
         expr: >-
@@ -250,15 +250,15 @@ groups:
         for: 1m
         labels: { severity: warn }
         annotations:
-          summary: An account has money for less than three days.
-          action: Send ether to the address in the label.
+          summary: An account will run out of ETH within three days.
+          action: Send ETH to the address in the label.
           runbook: docs/operators/alerts.md#balancelow
       - alert: PublishingHalted
         expr: max(superblock_publishing_halted) > 0
         labels: { severity: page }
         annotations:
           summary: superblock-service found a mismatch and has stopped publishing.
-          action: 'Superblock {{ with query "max(superblock_publishing_last_valid_number)" }}{{ . | first | value }}{{ end }} is the last valid one. When the cause is known, settlement rolls back to it.'
+          action: 'Superblock {{ with query "max(superblock_publishing_last_valid_number)" }}{{ . | first | value }}{{ end }} is the last valid one. Find the cause, then roll settlement back to it.'
           runbook: docs/operators/alerts.md#publishinghalted
       - alert: SuperblockRebuilt
         expr: >-
@@ -267,24 +267,24 @@ groups:
             or increase(superblock_assembly_rebuilds_total[10m])) > 0
         labels: { severity: warn }
         annotations:
-          summary: The leader built a wrong superblock, which was refused and is built again.
-          action: Find the cause in superblock-service's log. A second one within a day stops publishing.
+          summary: slot-service built a wrong superblock, which was rejected and is being rebuilt.
+          action: Find the cause in superblock-service's log. A second occurrence within a day stops publishing.
           runbook: docs/operators/alerts.md#superblockrebuilt
       - alert: PublishingStuck
         expr: max(superblock_publishing_stuck) > 0
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: A superblock does not get onto L1.
-          action: Look at the publisher's balance, the fee cap and the L1 node.
+          summary: A superblock is not reaching L1.
+          action: Check the publishing account's balance, the fee cap and the L1 node.
           runbook: docs/operators/alerts.md#publishingstuck
       - alert: FinalityLags
         expr: max(superblock_l1_published_number) - max(superblock_l1_finalized_number) > 300
         for: 5m
         labels: { severity: warn }
         annotations:
-          summary: Published superblocks do not become final.
-          action: Look whether L1 itself finalizes.
+          summary: Published superblocks are not being finalized.
+          action: Check whether L1 is finalizing, and whether your L1 node is in sync.
           runbook: docs/operators/alerts.md#finalitylags
       - alert: L1Reorged
         expr: >-
@@ -293,8 +293,8 @@ groups:
             or increase(superblock_l1_reorged_total[10m])) > 0
         labels: { severity: warn }
         annotations:
-          summary: A superblock lost its L1 block.
-          action: It is sent again by itself; look whether it gets included.
+          summary: An L1 reorg has dropped a superblock.
+          action: superblock-service resends it automatically. Check that it is included again.
           runbook: docs/operators/alerts.md#l1reorged
   - name: superblock-p2p
     rules:
@@ -305,23 +305,23 @@ groups:
         labels: { severity: page }
         annotations:
           summary: A p2p-gateway no longer responds to Prometheus.
-          action: Look at its pod and its log.
+          action: Check the gateway's pod and log.
           runbook: docs/operators/alerts.md#gatewaydown
       - alert: GatewayBehind
         expr: min by (chain) (p2p_sync_status and on (instance) (p2p_peers > 0)) < 3
         for: 5m
         labels: { severity: warn }
         annotations:
-          summary: A p2p-gateway has peers and does not catch up with them.
-          action: Make sure that its peers carry the chain in the label.
+          summary: A p2p-gateway is not catching up with its peers.
+          action: Check that its peers serve the chain in the label.
           runbook: docs/operators/alerts.md#gatewaybehind
       - alert: GatewayLostItsPeers
         expr: p2p_peers == 0 and max_over_time(p2p_peers[1h]) > 0
         for: 2m
         labels: { severity: warn }
         annotations:
-          summary: A p2p-gateway had peers and has none any more.
-          action: Nobody hears its promises. Look at the way from it to port 9000 of its static peers.
+          summary: A p2p-gateway has lost all peers, so its preconfirmations are not delivered.
+          action: Check that it can reach port 9000 of its static peers.
           runbook: docs/operators/alerts.md#gatewaylostitspeers
       - alert: PreconfirmationsRefused
         expr: >-
@@ -331,15 +331,15 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: A p2p-gateway refuses to publish a sequencer's preconfirmations.
-          action: Its log names the chain and the reason. Compare its settings with the sequencer's.
+          action: Its log shows the chain and the reason. Compare its settings with the sequencer's.
           runbook: docs/operators/alerts.md#preconfirmationsrefused
       - alert: ScheduleEnds
         expr: min by (chain) (p2p_schedule_end_seconds) < time()
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: A chain's schedule has ended, and no promise of it can be validated.
-          action: Look at the address in the gateway's setting schedule; its log says what it returns.
+          summary: A chain's signer schedule has run out, so its preconfirmations cannot be validated.
+          action: Check the URL in the gateway's schedule setting. The gateway logs why it cannot fetch the schedule.
           runbook: docs/operators/alerts.md#scheduleends
   - name: superblock-relayer
     rules:
@@ -351,8 +351,8 @@ groups:
         for: 5m
         labels: { severity: warn }
         annotations:
-          summary: A key of the relayer has ether for fewer than 20 orders on a rollup, or its balance is unknown.
-          action: Send ether to the address in the label. Without one, the relayer's log says why it cannot read.
+          summary: A relayer account can pay for fewer than 20 orders on a rollup, or its balance is unknown.
+          action: Send ETH to the address in the label. If there is no address, check the relayer's log.
           runbook: docs/operators/alerts.md#relayerfundslow
   - name: superblock-audit
     rules:
@@ -360,8 +360,8 @@ groups:
         expr: max by (finding) (superblock_audit_findings) > 0
         labels: { severity: page }
         annotations:
-          summary: The audit has found that the network broke a promise.
-          action: Read the watchdog's log, which names the rollups and the xT or the head.
+          summary: The audit has found a violation of the network's guarantees.
+          action: The watchdog's log lists the affected rollups and xT or block.
           runbook: docs/operators/alerts.md#auditfinding
       - alert: AuditIncomplete
         # A network needs no watchdog, so the rule misses one only if it was there in the last day.
@@ -371,6 +371,6 @@ groups:
         for: 5m
         labels: { severity: warn }
         annotations:
-          summary: The audit cannot check everything, or its watchdog is gone.
-          action: Read the lines of the watchdog's log that start with unchecked.
+          summary: The audit cannot check everything, or its watchdog is down.
+          action: In the watchdog's log, read the lines that start with unchecked.
           runbook: docs/operators/alerts.md#auditincomplete
