@@ -42,7 +42,7 @@ final class Descriptions {
         new ToHtmlStringCommentVisitor() {
           @Override
           public void inlineTag(String name, String value) {
-            commentText("`" + value + "`");
+            commentText("`" + value.strip() + "`");
           }
 
           @Override
