@@ -153,7 +153,7 @@ class CallTraceIT {
             new Printed(
                 1,
                 """
-                Traces, simulated on the newest blocks:
+                Traces, simulated on the latest blocks:
                   [gas] Buyer::order(shop: 0x, count: 7) [rollup %1$s]
                     ├─ [gas] Shop::buy(count: 7) [rollup %2$s]
                     │   ├─ [gas] Buyer::confirm(note: "paid") [rollup %1$s]

@@ -28,16 +28,16 @@ import tools.jackson.databind.json.JsonMapper;
 public final class NetworkCommand {
 
   private static final String NUMBER_OR_HASH =
-      "a number, a hash, or 'latest'; omit it to list the newest";
+      "a number, a hash, or 'latest'; omit it to list the latest";
 
   private NetworkCommand() {}
 
-  @Command(name = "slots", description = "Shows one slot, or the newest ones.")
+  @Command(name = "slots", description = "Shows one slot, or the latest ones.")
   static void slots(
       @Parameters(
               arity = "0..1",
               paramLabel = "<slot>",
-              description = "a slot's number, or 'current'; omit it to list the newest")
+              description = "a slot's number, or 'current'; omit it to list the latest")
           @Nullable String slot,
       @Mixin LimitOption limit,
       @Mixin NetworkOption network,
@@ -54,7 +54,7 @@ public final class NetworkCommand {
     }
   }
 
-  @Command(name = "superblocks", description = "Shows one superblock, or the newest ones.")
+  @Command(name = "superblocks", description = "Shows one superblock, or the latest ones.")
   static void superblocks(
       @Parameters(arity = "0..1", paramLabel = "<superblock>", description = NUMBER_OR_HASH)
           @Nullable String superblock,
@@ -68,7 +68,7 @@ public final class NetworkCommand {
             : service.call(client -> client.superblocks().get(superblock)));
   }
 
-  @Command(name = "blocks", description = "Shows one stored block of a chain, or its newest ones.")
+  @Command(name = "blocks", description = "Shows one stored block of a chain, or its latest ones.")
   static void blocks(
       @Parameters(paramLabel = "<chain id>", description = "the rollup") ChainId chain,
       @Parameters(arity = "0..1", paramLabel = "<block>", description = NUMBER_OR_HASH)

@@ -132,7 +132,7 @@ public final class TraceCommand implements Callable<Integer> {
   }
 
   private void print(XtTrace trace) {
-    line(trace.simulated() ? "Traces, simulated on the newest blocks:" : "Traces:");
+    line(trace.simulated() ? "Traces, simulated on the latest blocks:" : "Traces:");
     for (var call : trace.calls()) {
       print(call, /* namesRollup= */ true, "  ", "    ");
       line("");

@@ -76,7 +76,7 @@ public final class XtCommand {
     output.print(queue.callWithLongTimeout(client -> client.xts().cancel(xt, signed)));
   }
 
-  @Command(name = "list", description = "Lists the newest xTs.")
+  @Command(name = "list", description = "Lists the latest xTs.")
   void list(@Mixin LimitOption limit, @Mixin NetworkOption network, @Mixin Output output) {
     output.print(network.queue().call(client -> client.xts().list(limit.value(), null)));
   }

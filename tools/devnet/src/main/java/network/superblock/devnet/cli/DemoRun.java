@@ -71,16 +71,16 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
 
   private static String meaning(EventReport event) {
     return switch (event.status()) {
-      case QUEUED -> "the network has stored it";
-      case STARTED -> "each rollup tries its part";
-      case COMMITTED -> "both rollups have agreed to run it";
+      case QUEUED -> "the queue has accepted it";
+      case STARTED -> "each rollup executes its leg and votes";
+      case COMMITTED -> "all of its rollups have voted to commit it";
       case INCLUDED -> "it is in a block of each rollup, and waits for the next superblock";
-      case SETTLED -> "superblock " + event.superblock() + " holds these blocks";
+      case SETTLED -> "superblock " + event.superblock() + " settles these blocks";
       case PUBLISHED -> "the superblock is on L1";
       case FINALIZED -> "the superblock is final on L1";
-      case CANCELLING -> "somebody has asked to cancel it";
-      case ABORTED, EXPIRED, CANCELLED, REPLACED -> "it has run on no rollup";
-      case BROKEN -> "a rollup has lost its part";
+      case CANCELLING -> "it is being cancelled or replaced";
+      case ABORTED, EXPIRED, CANCELLED, REPLACED -> "it did not execute on any rollup";
+      case BROKEN -> "a rollup did not execute its leg";
     };
   }
 }
