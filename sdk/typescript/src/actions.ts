@@ -48,7 +48,7 @@ export type SuperblockActions = {
   signXt(parameters: { prepared: PreparedXt } & Signers): Promise<SignedXt>;
 
   /**
-   * Simulates a signed xT on the rollups' newest blocks, and throws `XtFailedError` if it would not commit.
+   * Simulates a signed xT on the rollups' latest blocks, and throws `XtFailedError` if it would not commit.
    *
    * @returns the xT's id, and the transactions that could also run without it.
    * @example

@@ -68,7 +68,7 @@ public final class OrderQuotes {
                 () -> computeQuote(caller, order), Thread::startVirtualThread))
         .timeout(
             ApiLimits.RELAYER_TIMEOUT,
-            Mono.just(new RelayResult.Busy("The relayer has no quote yet. Ask again")));
+            Mono.just(new RelayResult.Busy("The relayer has no quote yet. Retry the request")));
   }
 
   private RelayResult computeQuote(String caller, UnsignedOrder order) {

@@ -54,14 +54,16 @@ public final class OrderRelay {
   private static final int KEYS_TO_TRY = 3;
 
   private static final Busy WILL_TRY_AGAIN =
-      new Busy("The order's xT did not commit, and the relayer will try again. Ask again");
+      new Busy(
+          "The order's xT did not commit, and the relayer will resubmit it. Retry the request");
   private static final Overloaded NO_KEY =
-      new Overloaded("The relayer has no key free for you. Post the order again after a pause");
+      new Overloaded("The relayer has no key available for this order. Back off and retry");
   private static final Refused NONCE_TAKEN =
       new Refused(Refusal.NONCE_TAKEN, "Another order of yours has this nonce");
   private static final Logger log = LoggerFactory.getLogger(OrderRelay.class);
 
-  private static final Busy NO_RESPONSE = new Busy("The relayer has no response yet. Ask again");
+  private static final Busy NO_RESPONSE =
+      new Busy("The relayer has no response yet. Retry the request");
 
   private final OrderTerms terms;
   private final OrderXts xts;

@@ -133,7 +133,7 @@ public final class WalletRpc {
           .get()
           .orElseThrow(() ->
               JsonRpcException.limitExceeded(
-                  "this call crosses rollups on its block, but no longer on the newest state; try again"));
+                  "this call crosses rollups on its block, but no longer on the latest state; try again"));
     }
     // A contract such as Multicall3 catches the mailbox's revert, and returns it as a result.
     return RollupNodes.isMailboxClosedError(local.asString("")) ? quote.get().orElse(local) : local;

@@ -27,7 +27,7 @@ export function failedCallWords(trace, reason) {
 export function tracePanel(trace) {
   if (trace.problem) return panel('trace', 'Trace', hint(`The trace is not available: ${trace.problem}`));
   return panel('trace', 'Trace',
-    trace.simulated ? hint('This is a simulation on the newest blocks, whose state may have changed since.') : null,
+    trace.simulated ? hint('This is a simulation on the latest blocks, whose state may have changed since.') : null,
     el('ol', { class: 'trace' }, trace.calls.map((call) => callItem(call))),
     trace.truncated ? hint('The trace is too large, so some calls are missing.') : null);
 }

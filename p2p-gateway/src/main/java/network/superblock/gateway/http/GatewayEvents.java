@@ -56,7 +56,7 @@ final class GatewayEvents {
               .formatted(e.hash(), e.size(), e.origin());
       case SdkEvent.CommitmentPending e -> "a commitment waits: " + e.reason();
       case SdkEvent.Refused e -> "refused a message of peer %s: %s".formatted(e.peer(), e.reason());
-      case SdkEvent.EquivocationFound _ -> "a signer promised two blocks of one number";
+      case SdkEvent.EquivocationFound _ -> "a signer preconfirmed two blocks at one height";
       case SdkEvent.HeadChanged e -> "the head is block " + e.head().blockNumber().value();
       case SdkEvent.SyncChanged e -> e.status().text();
       case SdkEvent.GapFound e ->

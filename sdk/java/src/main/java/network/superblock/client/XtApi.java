@@ -37,7 +37,7 @@ public interface XtApi {
   @PostExchange("/xts/prepare")
   PreparedXt prepare(@RequestBody UnsignedXt calls);
 
-  /** Predicts whether a signed xT would commit on the rollups' newest blocks. */
+  /** Predicts whether a signed xT would commit on the rollups' latest blocks. */
   @PostExchange("/xts/simulate")
   SimulationReport simulate(@RequestBody XtSubmission xt);
 

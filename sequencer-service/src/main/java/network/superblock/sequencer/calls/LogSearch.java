@@ -99,7 +99,7 @@ final class LogSearch {
   }
 
   private static JsonRpcException halved(long from, long reached) {
-    return tooLarge("the search is too large; ask for fewer blocks", from, (from + reached) / 2);
+    return tooLarge("the search is too large; request fewer blocks", from, (from + reached) / 2);
   }
 
   /**

@@ -30,7 +30,7 @@ public final class PublicClient {
 
   /**
    * Returns the client for calls that execute code or search logs, and for simulations. Blocks
-   * until that client has the rollup's newest block, so call this for each request.
+   * until that client has the rollup's latest block, so call this for each request.
    *
    * @throws network.superblock.service.lifecycle.UnavailableException if the second client is down
    *     or far behind. There is no failover to the first client, because a user may have caused the

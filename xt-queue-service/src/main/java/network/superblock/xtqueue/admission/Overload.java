@@ -19,7 +19,7 @@ public record Overload(Instant at, Set<ChainId> rollups, List<Backlog> backlogs)
   public static final Overload NONE = new Overload(Instant.EPOCH, Set.of(), List.of());
 
   public static final String DETAIL =
-      "Too many xTs wait for these rollups, so this request was not taken. Ask again after a pause";
+      "Too many xTs are queued for these rollups, so the request was rejected. Back off and retry";
 
   /** Returns the backlog of exactly this set of rollups, if it is overloaded. */
   public Optional<Backlog> backlogOf(Set<ChainId> chains) {

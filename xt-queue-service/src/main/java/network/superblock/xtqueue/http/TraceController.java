@@ -65,7 +65,7 @@ class TraceController implements DeclaresProblems {
   @Operation(
       summary = "Trace a submitted xT across rollups",
       description =
-          "An xT that is in no block is simulated on the newest blocks. Only a devnet traces by default.")
+          "An xT that is in no block is simulated on the latest blocks. Only a devnet traces by default.")
   Mono<XtTrace> traceXt(@PathVariable String xtId, ServerWebExchange exchange) {
     var id = XtController.parse(xtId);
     return ifEnabled(() -> submitted.trace(Caller.of(exchange).name(), id))

@@ -107,7 +107,7 @@ public final class XtSimulator {
   private static <T> Mono<T> failure(Kind kind) {
     return Mono.error(() ->
         new SimulationException(
-            kind, "The network has no time for this simulation now. Ask again after a pause"));
+            kind, "The network has no capacity for this simulation. Back off and retry"));
   }
 
   private static Mono<SimulationReport> report(XtRequest xt, Simulation simulation) {

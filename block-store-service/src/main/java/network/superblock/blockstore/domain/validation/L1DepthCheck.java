@@ -29,7 +29,7 @@ public record L1DepthCheck(BlockCheck first, Duration minL1Depth) implements Blo
         ? valid
         : new BlockValidity.Invalid(
             BlockFault.SHALLOW_L1_ORIGIN,
-            "its L1 origin is %d s deep, and the network asks for %d s"
+            "its L1 origin is %d s deep, and the network requires %d s"
                 .formatted(depth.toSeconds(), minL1Depth.toSeconds()));
   }
 

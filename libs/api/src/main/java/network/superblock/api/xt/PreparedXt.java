@@ -14,7 +14,7 @@ import org.web3j.crypto.Keys;
 /**
  * An xT that is ready to sign, or the reason why its calls would not commit.
  *
- * @param wouldCommit whether the xT would commit on the rollups' newest blocks; not a guarantee
+ * @param wouldCommit whether the xT would commit on the rollups' latest blocks; not a guarantee
  * @param reason why it would not commit; absent if it would
  * @param binding ties the transactions to each other; absent if the xT would not commit
  * @param legs the transactions to sign, with any legs that the queue has added for called rollups;
@@ -60,7 +60,7 @@ public record PreparedXt(
       ChainId chainId, List<PreparedTransaction> transactions, List<PredictedResult> results) {}
 
   /**
-   * A call's result on the rollup's newest block. It is only an estimate, because the state may
+   * A call's result on the rollup's latest block. It is only an estimate, because the state may
    * change before the xT runs.
    *
    * @param gasUsed the gas that the call used, without the 6,200 that the binding adds

@@ -8,7 +8,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The predicted decision on an xT, on the rollups' newest blocks.
+ * The predicted decision on an xT, on the rollups' latest blocks.
  *
  * @param xtId the id that the xT has if it is submitted
  * @param wouldCommit whether it would commit now; the state may change before it runs

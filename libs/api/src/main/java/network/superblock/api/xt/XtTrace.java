@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The calls of an xT as one tree, with each cross-rollup call nested where it was made. Its texts
  * are for people, and may quote untrusted contracts. See docs/apps/testing.md.
  *
- * @param simulated whether the xT ran on the rollups' newest blocks; false for the calls that a
+ * @param simulated whether the xT ran on the rollups' latest blocks; false for the calls that a
  *     committed xT really made
  * @param calls the xT's transactions, without those that only serve calls from other rollups
  * @param reason why the simulated xT would not commit; absent if it would

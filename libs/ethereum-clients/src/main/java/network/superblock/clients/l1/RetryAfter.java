@@ -32,7 +32,7 @@ final class RetryAfter implements Interceptor {
     var now = System.nanoTime();
     var left = Duration.ofNanos(untilNanos.getOrDefault(url, now) - now);
     if (left.toNanos() > chain.call().timeout().timeoutNanos() / 2) {
-      throw new IOException("HTTP status 429: the node has asked for a pause; look at its quota");
+      throw new IOException("HTTP status 429: the node is rate limiting requests; check its quota");
     }
     if (left.isPositive()) {
       pause(left);

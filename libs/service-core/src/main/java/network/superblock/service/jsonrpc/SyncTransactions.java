@@ -76,7 +76,7 @@ public final class SyncTransactions implements JsonRpcMethods {
     return new JsonRpcException(
         "eth_sendRawTransactionSync",
         TIMED_OUT,
-        "the transaction was accepted, but not mined in time; ask for its receipt later",
+        "the transaction was accepted, but not mined in time; poll for its receipt",
         hash.asString());
   }
 

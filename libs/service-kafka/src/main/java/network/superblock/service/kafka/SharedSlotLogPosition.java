@@ -57,7 +57,7 @@ public final class SharedSlotLogPosition {
           new SlotLogPosition(kept.offset(), Optional.of(leader), Long.parseLong(words[2])));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new UnavailableException("interrupted while Kafka was asked", e);
+      throw new UnavailableException("interrupted during a request to Kafka", e);
     } catch (ExecutionException e) {
       // Throw on a transient Kafka error, so that the caller retries. Reporting no stored offset
       // would make the service replay the whole topic after a mere broker failover.

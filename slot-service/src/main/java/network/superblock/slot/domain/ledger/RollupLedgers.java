@@ -173,7 +173,7 @@ public final class RollupLedgers {
   }
 
   /**
-   * Returns the rollup's newest block that may enter the slot's superblock, with its mailbox roots.
+   * Returns the rollup's latest block that may enter the slot's superblock, with its mailbox roots.
    * Returns empty if the sequencer's signature for that block is missing, e.g. after a reorg,
    * because an unsigned block would make L1 reject the whole superblock.
    */

@@ -110,7 +110,7 @@ final class OpDevnet extends TestDevnet {
     return client.blockOf(legs.getLast()).orElseThrow();
   }
 
-  /** Asks an op-node that reads only L1 for the rollup's newest block. */
+  /** Asks an op-node that reads only L1 for the rollup's latest block. */
   void assertL1GivesTheSameChain(ChainId id) {
     assertThat(chain(id).isDerivedFromL1(chain(id).node().unsafeHead()))
         .as("chain %s", id)

@@ -134,7 +134,7 @@ final class RollupChecks {
     return Finding.of(
         depth >= minSeconds,
         "op-node",
-        "keeps its L1 origin %d s deep, and the network asks for %d s".formatted(depth, minSeconds),
+        "keeps its L1 origin %d s deep, and the network requires %d s".formatted(depth, minSeconds),
         "Raise its --sequencer.l1-confs. With this depth the rollup takes no xT.");
   }
 

@@ -50,7 +50,7 @@ public record AccountChecks(AccountStates accounts) {
       if (lowestTip(List.of(use)).compareTo(minTip.amount()) < 0) {
         return Objection.of(
             AdmissionRefusal.FEE_TOO_LOW,
-            "Chain %s asks for a tip of %s wei above its base fee of %s wei"
+            "Chain %s requires a tip of %s wei above its base fee of %s wei"
                 .formatted(use.account().chain(), minTip, baseFee(use)));
       }
     }

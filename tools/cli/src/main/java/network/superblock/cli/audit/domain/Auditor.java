@@ -225,7 +225,7 @@ public final class Auditor {
         rollup.ofHeads = rollup.heads.report(tip, l1.get(), lagTimeout);
       }
       if (tip != null && rollup.isActive && tip.plus(ROLLUP_STALL_THRESHOLD).isBefore(now)) {
-        found.add(stalled("The newest block of rollup " + chain, tip));
+        found.add(stalled("The latest block of rollup " + chain, tip));
       }
       found.addAll(rollup.ofHeads);
       found.addAll(rollup.heads.equivocations());
