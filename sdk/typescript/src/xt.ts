@@ -310,5 +310,5 @@ function whole(number: unknown): number {
 }
 
 function differs(how: string): BadResponseError {
-  return new BadResponseError(`The prepared xT is not what you asked for: ${how}. Nothing was signed.`);
+  return new BadResponseError(`The prepared xT does not match your request: ${how}. Nothing was signed.`);
 }

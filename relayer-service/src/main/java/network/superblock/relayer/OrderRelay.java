@@ -55,9 +55,9 @@ public final class OrderRelay {
 
   private static final Busy WILL_TRY_AGAIN =
       new Busy(
-          "The order's xT did not commit, and the relayer will resubmit it. Retry the request");
+          "The order has not committed yet, and the relayer will keep trying. Retry the request");
   private static final Overloaded NO_KEY =
-      new Overloaded("The relayer has no key available for this order. Back off and retry");
+      new Overloaded("The relayer has no signing key available for this order. Back off and retry");
   private static final Refused NONCE_TAKEN =
       new Refused(Refusal.NONCE_TAKEN, "Another order of yours has this nonce");
   private static final Logger log = LoggerFactory.getLogger(OrderRelay.class);

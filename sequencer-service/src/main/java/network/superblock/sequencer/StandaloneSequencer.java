@@ -63,7 +63,7 @@ final class StandaloneSequencer implements BlockSource, SmartLifecycle {
 
   @Override
   public void respond(long request, PayloadResponse response) {
-    throw new IllegalStateException("nobody has asked for a payload");
+    throw new IllegalStateException("no payload was requested");
   }
 
   @Override

@@ -226,7 +226,7 @@ public final class JsonRpcClient {
       var limit = Math.min(maxResponse, LARGEST_FORWARDED);
       if (source.request(limit + 1)) {
         throw JsonRpcException.limitExceeded(
-            "the response has more than " + limit + " bytes; ask for less");
+            "the response has more than " + limit + " bytes; request less data");
       }
       return body(method, response);
     } finally {

@@ -59,7 +59,7 @@ final class PeerRequests {
   private static CommitmentsPage checked(CommitmentsRequest request, ByteString response) {
     var page = CommitmentsPage.decode(response);
     if (page.commitments().size() > request.maxCount()) {
-      throw new MalformedSszException("more commitments than asked for");
+      throw new MalformedSszException("more commitments than requested");
     }
     var least = request.start();
     for (var commitment : page.commitments()) {

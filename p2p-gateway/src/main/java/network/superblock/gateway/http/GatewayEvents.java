@@ -64,7 +64,7 @@ final class GatewayEvents {
               .formatted(e.remote().value(), e.local().value());
       case SdkEvent.ReorgNoticed e ->
           "L1 reorganised, which affects blocks from " + e.from().value();
-      case SdkEvent.RequestServed e -> "peer %s asked for %s".formatted(e.peer(), e.protocol());
+      case SdkEvent.RequestServed e -> "peer %s requested %s".formatted(e.peer(), e.protocol());
       case SdkEvent.PeerBanned e -> "banned peer " + e.peer();
       case SdkEvent.EventsMissed e -> "missed %d events".formatted(e.count());
     };

@@ -292,6 +292,6 @@ public final class XtSigner {
 
   private static NotSigned wrong(String how) {
     return new NotSigned(
-        Objection.WRONG_RESPONSE, "the network's response is not what you asked for: " + how);
+        Objection.WRONG_RESPONSE, "the network's response does not match your request: " + how);
   }
 }

@@ -243,7 +243,7 @@ final class SimulateLegRpcMethod {
             || client.block(parent.number()).map(BlockHeader::ref).equals(Optional.of(parent));
     if (!isKnown || !chain.equals(coordinator.chain())) {
       throw JsonRpcException.refused(
-          "this chain does not have the block's parent; ask " + AnnouncedBlock.METHOD + " again");
+          "this chain does not have the block's parent; call " + AnnouncedBlock.METHOD + " again");
     }
   }
 

@@ -105,7 +105,8 @@ public final class AccountReader {
 
     synchronized void add(AccountRequest request) {
       if (waiting + request.accounts().size() > MAX_WAITING) {
-        throw new UnavailableException("too many xTs wait for the sequencer of chain " + chain);
+        throw new UnavailableException(
+            "too many account reads are pending for the sequencer of chain " + chain);
       }
       requests.add(request);
       waiting += request.accounts().size();

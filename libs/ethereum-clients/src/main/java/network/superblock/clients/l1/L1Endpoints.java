@@ -174,7 +174,7 @@ final class L1Endpoints implements Interceptor {
           new JsonRpcClient(
               url, properties.timeout(), LARGEST_RESPONSE, CallGuard.NONE, retryAfter);
       this.outage = new OutageLog(log, name + " is back");
-      this.fault = name + " was not asked yet";
+      this.fault = name + " has not been queried yet";
     }
 
     boolean isUsable() {

@@ -179,7 +179,7 @@ class JsonRpcClientTest {
     var client = new JsonRpcClient(url(), Duration.ofMinutes(1), 1 << 20, TestNodes.guard());
     assertThatThrownBy(() -> client.call("eth_call"))
         .isInstanceOf(MalformedResponseException.class);
-    assertThatThrownBy(() -> client.forward("eth_call")).hasMessageContaining("ask for less");
+    assertThatThrownBy(() -> client.forward("eth_call")).hasMessageContaining("request less data");
   }
 
   @Test

@@ -120,7 +120,7 @@ public final class MessageChecks {
 
   private static Optional<VoteRefusal> missingMessageRefusal(
       VoteRefusal.Cause cause, MailboxHeader header, String remark) {
-    return refusal(cause, "it asks for " + header.text() + remark)
+    return refusal(cause, "it requests " + header.text() + remark)
         .map(refusal -> refusal.withMissingMessage(header));
   }
 }

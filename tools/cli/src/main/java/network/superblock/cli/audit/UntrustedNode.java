@@ -190,7 +190,7 @@ final class UntrustedNode {
       if (block < (blocks.isEmpty() ? from : blocks.lastKey())
           || block > to
           || !bytes(log.path("address")).equals(contract.bytes())) {
-        throw new MalformedResponseException("a log that was not asked for, or is out of order");
+        throw new MalformedResponseException("a log that was not requested, or is out of order");
       }
       var topics = log.path("topics").valueStream().map(topic -> new Hash32(bytes(topic))).toList();
       blocks

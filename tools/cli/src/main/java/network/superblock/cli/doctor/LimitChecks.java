@@ -123,7 +123,7 @@ final class LimitChecks implements BridgeBooks.Bridge {
                 raises,
                 "raises the hourly limit of token %s from rollup %s to %s at %s"
                     .formatted(book.token(), peer, BridgeBooks.textOf(raise.limit()), raise.at()),
-                "if its admin has not asked for that, the key is stolen; %s %d cancels it"
+                "if its admin did not request that, the key is stolen; %s %d cancels it"
                     .formatted(command, book.limit())));
     if (book.amount().signum() > 0 && book.limit().equals(BridgeContract.NO_LIMIT)) {
       var held =

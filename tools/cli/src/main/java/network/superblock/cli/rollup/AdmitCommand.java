@@ -118,7 +118,7 @@ final class AdmitCommand implements Callable<Integer> {
                 .put("newCoordinator", coordinator.toString())
                 .put(
                     "warning",
-                    "the new key can empty the rollup's bridge, and a thief of the admin's key can ask for it. Confirm it with the rollup's team by another channel before you send the permit"));
+                    "the new key can empty the rollup's bridge, and a thief of the admin's key can request it. Confirm it with the rollup's team by another channel before you send the permit"));
     permit.ifPresent(request -> facts.put("permit", key.sign(request.digest()).bytes().toString()));
     output.print(
         facts.put(

@@ -77,7 +77,7 @@ public final class Demos {
 
   /** Fetches the network id from the first sequencer that responds. */
   private NetworkId fetchNetworkId() {
-    RuntimeException failure = new IllegalStateException("there is no sequencer to ask");
+    RuntimeException failure = new IllegalStateException("no sequencer is configured");
     for (var rollup : rollups.values()) {
       try {
         return new NetworkId(rollup.call("superblock_getNetwork").required("networkId").asString());
