@@ -57,12 +57,13 @@ jobs:
         uses: actions/upload-artifact@v4
         with: { name: containers-reports, path: "**/target/*-reports" }
 
-  # The first two tiers.
+  # The first two tiers. The linters and the upgrade tests need the released commit, and so the whole history.
   acceptance:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
+        with: { fetch-depth: 0 }
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
       - uses: actions/setup-node@v5
@@ -101,6 +102,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
+        with: { fetch-depth: 0 }
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
       - uses: actions/setup-node@v5
@@ -132,6 +134,7 @@ jobs:
       IMAGE: ${{ vars.OP_RETH_IMAGE }}
     steps:
       - uses: actions/checkout@v5
+        with: { fetch-depth: 0 }
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
       - uses: actions/setup-node@v5
