@@ -84,7 +84,7 @@ class FirstStepsIT {
       assertThat(withEnv("cd " + cast + "; ./cast chain-id --rpc-url $SUPERBLOCK_L1"))
           .contains("1337");
       var kcat = blocks(TAIL_PAGE, "sh").stream().filter(it -> it.contains("protoc")).findFirst();
-      assertThat(withEnv(kcat.orElseThrow())).contains("sender_id:", "start_slot {");
+      assertThat(withEnv(kcat.orElseThrow())).contains("sender_id:", "start_slot {", "l2_block {");
       assertThat(withEnv("./superblock demo relay --print | ./superblock xt submit"))
           .contains("xtId");
       withEnv("./superblock demo bridge-no-funds || true");
