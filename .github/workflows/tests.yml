@@ -119,7 +119,10 @@ jobs:
         if: matrix.shard == 'install'
         uses: helm/kind-action@v1
         with: { registry: true }
-      - run: .ci/run nightly ${{ matrix.shard }}
+      - if: matrix.shard == 'root'
+        run: sudo --preserve-env --set-home env "PATH=$PATH" .ci/run nightly root
+      - if: matrix.shard != 'root'
+        run: .ci/run nightly ${{ matrix.shard }}
         env:
           TEST_REGISTRY: ${{ steps.kind.outputs.LOCAL_REGISTRY }}
       - if: failure()
