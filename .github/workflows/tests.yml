@@ -75,7 +75,8 @@ jobs:
           path: |
             ~/.cache/superblock/geth
             ~/.cache/superblock/op-stack
-          key: programs-${{ hashFiles('.ci/run', 'tools/embedded/src/main/resources/**') }}
+            ~/.cache/superblock/releases
+          key: programs-${{ hashFiles('.ci/run', '.ci/released', 'tools/embedded/src/main/resources/**') }}
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
@@ -114,7 +115,8 @@ jobs:
           path: |
             ~/.cache/superblock/geth
             ~/.cache/superblock/op-stack
-          key: nightly-programs-${{ hashFiles('.ci/run', 'tools/embedded/src/main/resources/**') }}
+            ~/.cache/superblock/releases
+          key: nightly-programs-${{ hashFiles('.ci/run', '.ci/released', 'tools/embedded/src/main/resources/**') }}
       - id: kind
         if: matrix.shard == 'install'
         uses: helm/kind-action@v1
