@@ -8,7 +8,6 @@ updates:
   - package-ecosystem: npm
     directories:
       - /console
-      - /contracts
       - /docs
       - /examples/swap
       - /libs/ethereum-types/src/test/vectors
@@ -17,6 +16,15 @@ updates:
     schedule: { interval: weekly }
     groups:
       minor-versions: { update-types: [minor, patch] }
+  - package-ecosystem: npm
+    directory: /contracts
+    schedule: { interval: weekly }
+    groups:
+      minor-versions: { update-types: [minor, patch] }
+    # The released contracts' bytecode, and so their addresses, depend on these versions.
+    ignore:
+      - dependency-name: solc
+      - dependency-name: '@openzeppelin/contracts'
   - package-ecosystem: npm
     directory: /sdk/typescript
     schedule: { interval: weekly }

@@ -1,5 +1,5 @@
 // Copies what the Java code needs from forge's output to the Java modules, one artifact for each contract.
-// With --check it writes nothing and fails when an artifact differs.
+// With --check it writes nothing and fails when an artifact differs. It never writes or deletes a released artifact.
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -10,6 +10,9 @@ const sourcesOfArtifacts = {
   '../tools/bench/src/main/resources/fixtures': ['bench'],
   '../tools/market/src/main/resources/market': ['market'],
 };
+
+const released = Object.values(JSON.parse(readFileSync(join(root, 'released.json'), 'utf8')))
+  .flatMap((version) => Object.keys(version.initCodeHashes).map((contract) => `${contract}.json`));
 
 function compiled(sources) {
   const files = sources.flatMap((folder) => readdirSync(join(root, folder), { recursive: true }));
@@ -69,6 +72,13 @@ function update(sources, artifacts) {
   const fresh = compiled(sources);
   const old = committed(artifacts);
   const changed = differences(fresh, old);
+  const frozen = changed.filter((name) => released.includes(name));
+  if (frozen.length > 0) {
+    throw new Error(
+      `the sources, the compiler or a library no longer yield these released artifacts: ${frozen.join(', ')}. ` +
+        'Undo that change; see contracts/README.md, "Released contracts"',
+    );
+  }
   if (!process.argv.includes('--check')) {
     for (const name of changed) {
       const path = join(artifacts, name);
