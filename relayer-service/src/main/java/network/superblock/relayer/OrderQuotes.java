@@ -55,8 +55,8 @@ public final class OrderQuotes {
 
   OrderQuotes(RelayerProperties settings, KeyFunds funds, SuperblockClient network) {
     this.terms = new OrderTerms(settings);
-    this.orders = OrdersContract.address(Address.fromHex(settings.mailbox()));
-    this.bridge = BridgeContract.address(Address.fromHex(settings.mailbox()));
+    this.orders = OrdersContract.address(settings.mailbox());
+    this.bridge = BridgeContract.address(settings.mailbox());
     this.funds = funds;
     this.network = network;
   }

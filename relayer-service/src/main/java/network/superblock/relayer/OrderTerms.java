@@ -61,7 +61,7 @@ record OrderTerms(RelayerProperties settings) {
     if (ofToken.isPresent()) {
       return ofToken;
     }
-    if (!signed.order().relayer().equals(Address.fromHex(settings.feeRecipient()))) {
+    if (!signed.order().relayer().equals(settings.feeRecipient())) {
       return refused(
           Refusal.WRONG_RELAYER, "The order's relayer must be " + settings.feeRecipient());
     }

@@ -23,7 +23,7 @@ final class OrderXts {
   private final XtSigner signer;
 
   OrderXts(RelayerProperties settings, InstantSource clock) {
-    var mailbox = Address.fromHex(settings.mailbox());
+    var mailbox = settings.mailbox();
     this.orders = OrdersContract.address(mailbox);
     this.signer =
         new XtSigner(mailbox, settings.signingKeys(), clock)

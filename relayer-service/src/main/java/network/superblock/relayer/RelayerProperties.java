@@ -3,11 +3,11 @@ package network.superblock.relayer;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.NotNull;
-import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Positive;
 import jakarta.validation.constraints.PositiveOrZero;
 import java.math.BigInteger;
 import java.net.URI;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
@@ -37,15 +37,26 @@ import org.springframework.validation.annotation.Validated;
 public record RelayerProperties(
     @NotNull URI network,
     @Nullable String apiKey,
-    @NotNull @Pattern(regexp = ADDRESS) String mailbox,
+    @NotNull Address mailbox,
     @NotEmpty List<String> keys,
     @NotEmpty List<@Positive Long> chains,
-    @NotNull @Pattern(regexp = ADDRESS) String feeRecipient,
+    @NotNull Address feeRecipient,
     @DefaultValue({}) List<@Valid Fee> fees,
     @DefaultValue("false") boolean otherTokensFree,
     @DefaultValue("1000000000000000") @Positive BigInteger maxCost) {
 
-  static final String ADDRESS = "0x\\p{XDigit}{40}";
+  public RelayerProperties {
+    if (Address.ZERO.equals(feeRecipient)) {
+      throw new IllegalArgumentException("fee-recipient cannot be the zero address");
+    }
+    var accepted = new HashSet<String>();
+    for (var fee : fees) {
+      var token = "the token %s of chain %d".formatted(fee.token(), fee.chain());
+      if (!accepted.add(token)) {
+        throw new IllegalArgumentException("fees has " + token + " twice");
+      }
+    }
+  }
 
   /**
    * The rate at which orders pay for their gas with this token.
@@ -55,21 +66,19 @@ public record RelayerProperties(
    * @param perEther the fee for gas worth one ether, in the token's smallest unit
    */
   public record Fee(
-      @Positive long chain,
-      @NotNull @Pattern(regexp = ADDRESS) String token,
-      @NotNull @PositiveOrZero BigInteger perEther) {}
+      @Positive long chain, @NotNull Address token, @NotNull @PositiveOrZero BigInteger perEther) {}
 
   /** Returns the token units that the relayer charges per ether of gas; empty if not accepted. */
   Optional<BigInteger> rateOf(ChainId chain, Address token) {
     return fees.stream()
-        .filter(fee -> fee.chain == chain.value() && fee.token.equalsIgnoreCase(token.toString()))
+        .filter(fee -> fee.chain == chain.value() && fee.token.equals(token))
         .map(Fee::perEther)
         .findFirst()
         .or(() -> otherTokensFree ? Optional.of(BigInteger.ZERO) : Optional.empty());
   }
 
   List<SigningKey> signingKeys() {
-    return keys.stream().map(hex -> SigningKey.fromHex(hex.strip())).toList();
+    return keys.stream().map(SigningKey::fromHex).toList();
   }
 
   /** Describes the relayer's settings without revealing its private keys or API key. */

@@ -98,7 +98,7 @@ final class Sponsor {
       MeterRegistry meters) {
     this.sponsored = sponsored;
     this.terms = new OrderTerms(settings);
-    this.mailbox = Address.fromHex(settings.mailbox());
+    this.mailbox = settings.mailbox();
     this.keys = keys;
     this.funds = funds;
     this.outbox = outbox;

@@ -1,6 +1,5 @@
 package network.superblock.relayer;
 
-import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Positive;
 import jakarta.validation.constraints.PositiveOrZero;
 import java.math.BigInteger;
@@ -26,13 +25,11 @@ import org.springframework.validation.annotation.Validated;
 @ConfigurationProperties("relayer.sponsor")
 public record SponsorProperties(
     @DefaultValue("0") @PositiveOrZero BigInteger hourlyBudget,
-    @DefaultValue({}) List<@Pattern(regexp = RelayerProperties.ADDRESS) String> contracts,
+    @DefaultValue({}) List<Address> contracts,
     @DefaultValue("false") boolean anyContract,
     @Nullable @Positive Long maxRemoteGas) {
 
   boolean covers(Optional<Address> to) {
-    return hourlyBudget.signum() > 0
-        && (anyContract
-            || to.filter(contracts.stream().map(Address::fromHex).toList()::contains).isPresent());
+    return hourlyBudget.signum() > 0 && (anyContract || to.filter(contracts::contains).isPresent());
   }
 }

@@ -58,7 +58,7 @@ final class Samples {
     return new SignedOrder(chain, USER, permit, order, SIGNATURE, null);
   }
 
-  /** Serves A and B, and has a fee only on A. Its addresses have capitals, as with a checksum. */
+  /** Serves A and B, and has a fee only on A. */
   static RelayerProperties settings(boolean otherTokensFree, String... keys) {
     return settings(List.of(A, B), otherTokensFree, keys);
   }
@@ -67,12 +67,11 @@ final class Samples {
     return new RelayerProperties(
         URI.create("http://console"),
         null,
-        MAILBOX.toString(),
+        MAILBOX,
         List.of(keys),
         chains.stream().map(ChainId::value).toList(),
-        RECIPIENT.toString().replace('a', 'A'),
-        List.of(
-            new RelayerProperties.Fee(A.value(), TOKEN.toString().replace('a', 'A'), PER_ETHER)),
+        RECIPIENT,
+        List.of(new RelayerProperties.Fee(A.value(), TOKEN, PER_ETHER)),
         otherTokensFree,
         BigInteger.TEN.pow(15));
   }

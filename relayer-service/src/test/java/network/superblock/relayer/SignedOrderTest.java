@@ -111,7 +111,7 @@ class SignedOrderTest {
     assertThatThrownBy(() -> JSON.treeToValue(body, SignedOrder.class))
         .rootCause()
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContainingAll("it needs", field);
+        .hasMessageEndingWith(field + " is missing or null");
   }
 
   @Test

@@ -51,8 +51,7 @@ class WalletRpcIT {
   private static final long MOST_ON_B = 8_000_000;
 
   private static final SponsorProperties SPONSOR =
-      new SponsorProperties(
-          BigInteger.valueOf(4 * MOST_ON_B), List.of(Samples.APP.toString()), false, GAS);
+      new SponsorProperties(BigInteger.valueOf(4 * MOST_ON_B), List.of(Samples.APP), false, GAS);
 
   @AutoClose private final TestRelayer relayer = new TestRelayer(DATABASE, 32, SPONSOR);
   private final ScriptedNetwork network = relayer.network;

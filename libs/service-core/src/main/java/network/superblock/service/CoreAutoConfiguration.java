@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.config.MeterFilter;
 import java.time.InstantSource;
 import network.superblock.service.clock.WallClock;
 import network.superblock.service.inbox.Inboxes;
+import network.superblock.service.settings.AmbiguousNumbers;
 import network.superblock.service.settings.UnknownSettings;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -14,9 +15,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/** Gives every service a clock, common metrics, inboxes and a check for unknown settings. */
+/** Gives every service a clock, common metrics, inboxes and checks of its settings. */
 @AutoConfiguration
-@Import({Inboxes.class, UnknownSettings.class})
+@Import({Inboxes.class, UnknownSettings.class, AmbiguousNumbers.class})
 public class CoreAutoConfiguration {
 
   @Bean

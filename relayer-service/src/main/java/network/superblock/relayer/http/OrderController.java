@@ -15,7 +15,6 @@ import network.superblock.api.order.RelayerTerms.TokenFee;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.contracts.OrdersContract;
-import network.superblock.ethereum.Address;
 import network.superblock.relayer.KeyPool;
 import network.superblock.relayer.OrderQuotes;
 import network.superblock.relayer.OrderRelay;
@@ -63,13 +62,11 @@ class OrderController implements DeclaresProblems {
       MeterRegistry meters) {
     this.terms =
         new RelayerTerms(
-            Address.fromHex(settings.feeRecipient()),
-            OrdersContract.address(Address.fromHex(settings.mailbox())),
+            settings.feeRecipient(),
+            OrdersContract.address(settings.mailbox()),
             settings.chains(),
             settings.fees().stream()
-                .map(fee ->
-                    new TokenFee(
-                        fee.chain(), Address.fromHex(fee.token()), fee.perEther().toString()))
+                .map(fee -> new TokenFee(fee.chain(), fee.token(), fee.perEther().toString()))
                 .toList(),
             settings.otherTokensFree(),
             keys.addresses());

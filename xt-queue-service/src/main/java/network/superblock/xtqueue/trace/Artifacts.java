@@ -18,11 +18,12 @@ import network.superblock.service.lifecycle.Failures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the contracts in a Foundry {@code out} folder. It reads a file again after a change, so a
- * developer can rebuild while the network runs. Thread-safe.
+ * Reads the contracts in Foundry's or Hardhat's output folder. It reads a file again after a
+ * change, so a developer can rebuild while the network runs. Thread-safe.
  */
 final class Artifacts {
 
@@ -91,11 +92,16 @@ final class Artifacts {
   private static Optional<Contract> read(Path file) {
     try {
       var json = JsonMapper.shared().readTree(file);
-      var unlinked = json.path("deployedBytecode").path("object").asString("0x");
+      // Hardhat saves the code as a string, and Foundry inside an object.
+      var deployed = json.path("deployedBytecode");
+      var unlinked = (deployed.isObject() ? deployed.path("object") : deployed).asString("0x");
       var code = Bytes.fromHex(LIBRARY.matcher(unlinked).replaceAll("0".repeat(40)));
       // A file's name may include a compiler version, as in Shop.0.8.28.json.
       var name = UntrustedText.clean(file.toFile().getName().replaceFirst("\\..*", ""));
       return Optional.of(new Contract(name, new AbiDecoder(json.required("abi")), code));
+    } catch (StreamReadException e) {
+      log.warn("the artifact {} is not JSON: {}", file, Failures.describe(e));
+      return Optional.empty();
     } catch (JacksonException | IllegalArgumentException e) {
       log.debug("{} is not an artifact: {}", file, Failures.describe(e));
       return Optional.empty();

@@ -2,7 +2,6 @@ package network.superblock.api.order;
 
 import java.math.BigInteger;
 import java.time.Instant;
-import java.util.stream.Stream;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.OrdersContract.Order;
 import network.superblock.contracts.Permit2;
@@ -50,12 +49,14 @@ public record SignedOrder(
   public record Approval(
       BigInteger value, BigInteger deadline, Bytes signature, @Nullable BigInteger daiNonce) {
     public Approval {
-      requireFields("value, deadline and signature", value, deadline, signature);
+      require("value", value);
+      require("deadline", deadline);
+      require("signature", signature);
       if (signature.size() != 65) {
         throw new IllegalArgumentException("the signature must have 65 bytes");
       }
       if (daiNonce != null) {
-        requireFields("daiNonce", daiNonce);
+        require("daiNonce", daiNonce);
       }
     }
 
@@ -67,26 +68,24 @@ public record SignedOrder(
   }
 
   public SignedOrder {
-    requireFields(
-        "chainId, user, permit, order and signature", chainId, user, permit, order, signature);
-    requireFields(
-        "the permit's permitted, nonce and deadline",
-        permit.permitted(),
-        permit.nonce(),
-        permit.deadline());
-    requireFields(
-        "the permitted token and amount", permit.permitted().token(), permit.permitted().amount());
-    requireFields(
-        "the order's app, data, receiver, receiveChainId, receiveToken, receiveAtLeast, relayer"
-            + " and fee",
-        order.app(),
-        order.data(),
-        order.receiver(),
-        order.receiveChainId(),
-        order.receiveToken(),
-        order.receiveAtLeast(),
-        order.relayer(),
-        order.fee());
+    require("chainId", chainId);
+    require("user", user);
+    require("permit", permit);
+    require("permit.permitted", permit.permitted());
+    require("permit.permitted.token", permit.permitted().token());
+    require("permit.permitted.amount", permit.permitted().amount());
+    require("permit.nonce", permit.nonce());
+    require("permit.deadline", permit.deadline());
+    require("order", order);
+    require("order.app", order.app());
+    require("order.data", order.data());
+    require("order.receiver", order.receiver());
+    require("order.receiveChainId", order.receiveChainId());
+    require("order.receiveToken", order.receiveToken());
+    require("order.receiveAtLeast", order.receiveAtLeast());
+    require("order.relayer", order.relayer());
+    require("order.fee", order.fee());
+    require("signature", signature);
     if (order.data().size() + signature.size() > MAX_BYTES) {
       throw new IllegalArgumentException(
           "data and signature may have " + MAX_BYTES + " bytes together");
@@ -115,14 +114,12 @@ public record SignedOrder(
   }
 
   /** Throws if a field of a JSON request is missing, or a number does not fit a uint256. */
-  static void requireFields(String names, @Nullable Object... values) {
-    if (Stream.of(values).anyMatch(value -> value == null)) {
-      throw new IllegalArgumentException("it needs " + names);
+  static void require(String field, @Nullable Object value) {
+    if (value == null) {
+      throw new IllegalArgumentException(field + " is missing or null");
     }
-    for (var value : values) {
-      if (value instanceof BigInteger number && (number.signum() < 0 || number.bitLength() > 256)) {
-        throw new IllegalArgumentException("the numbers among " + names + " must fit a uint256");
-      }
+    if (value instanceof BigInteger number && (number.signum() < 0 || number.bitLength() > 256)) {
+      throw new IllegalArgumentException(field + " must fit a uint256");
     }
   }
 }

@@ -35,8 +35,12 @@ public record UnsignedOrder(
   private static final long MAX_SIGNATURE_GAS = 3_000_000;
 
   public UnsignedOrder {
-    SignedOrder.requireFields(
-        "chainId, user, token, amount, app and data", chainId, user, token, amount, app, data);
+    SignedOrder.require("chainId", chainId);
+    SignedOrder.require("user", user);
+    SignedOrder.require("token", token);
+    SignedOrder.require("amount", amount);
+    SignedOrder.require("app", app);
+    SignedOrder.require("data", data);
     if (data.size() > MAX_DATA) {
       throw new IllegalArgumentException("data may have " + MAX_DATA + " bytes");
     }

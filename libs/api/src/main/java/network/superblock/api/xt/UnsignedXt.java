@@ -70,7 +70,10 @@ public record UnsignedXt(
 
     public UnsignedCall {
       require(from, "from");
-      var _ = amount(value);
+      if (amount(value).amount().signum() > 0 && to == null && (data == null || data.isEmpty())) {
+        throw new IllegalArgumentException(
+            "to is missing, so the value would be locked in a new contract without code");
+      }
       requireRange(gas, 21_000 + XtBinding.ENTRY_GAS, LegBudget.GAS_LIMITS, "gas");
       requireRange(nonce, 0, MAX_NUMBER, "nonce");
       requireRange(maxPriorityFeePerGas, 0, MAX_NUMBER / 2, "maxPriorityFeePerGas");

@@ -28,11 +28,7 @@ public final class SigningKey implements Signer {
    * @throws IllegalArgumentException if they are not a private key
    */
   public static SigningKey fromHex(String hex) {
-    var digits = hex.startsWith("0x") ? hex.substring(2) : hex;
-    if (digits.length() != 2 * SIZE || !digits.chars().allMatch(HexFormat::isHexDigit)) {
-      throw new IllegalArgumentException("a private key is 64 hex digits");
-    }
-    var secret = HexFormat.of().parseHex(digits);
+    var secret = HexSecret.parse("a private key", hex);
     if (!Secp256k1.get().secKeyVerify(secret)) {
       throw new IllegalArgumentException("not a private key of secp256k1");
     }

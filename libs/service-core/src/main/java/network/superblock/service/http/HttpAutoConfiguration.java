@@ -3,9 +3,11 @@ package network.superblock.service.http;
 import java.time.Duration;
 import java.util.List;
 import network.superblock.api.ProtocolJson;
+import network.superblock.api.StrictJson;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
@@ -45,6 +47,11 @@ public class HttpAutoConfiguration {
           "/api/v1/xts/*/cancellation",
           "/api/v1/orders",
           "/api/v1/orders/quote");
+
+  @Bean
+  JsonMapperBuilderCustomizer strictJson() {
+    return StrictJson::configure;
+  }
 
   /** Limits the bytes buffered for slow readers, to about two maximal JSON-RPC responses. */
   @Bean

@@ -1,6 +1,7 @@
 package network.superblock.service.http;
 
 import java.util.Optional;
+import network.superblock.api.StrictJson;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.Outage;
 import org.springframework.core.io.buffer.DataBufferLimitException;
@@ -75,25 +76,18 @@ final class Problems {
   }
 
   private static String explain(JacksonException failure) {
-    var at = failure.getLocation();
-    var location =
-        at == null || at.getLineNr() < 1
-            ? ""
-            : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
+    var mistake = StrictJson.mistakeIn(failure);
+    if (mistake.isPresent()) {
+      return "The field " + mistake.get();
+    }
+    var location = StrictJson.locationOf(failure);
     if (failure instanceof StreamReadException) {
       return "The body is not JSON" + location;
     }
     if (!(failure instanceof DatabindException)) {
       return "The body cannot be read" + location;
     }
-    var path = new StringBuilder();
-    for (var step : failure.getPath()) {
-      if (step.getPropertyName() == null) {
-        path.append("[" + step.getIndex() + "]");
-      } else {
-        path.append(path.isEmpty() ? "" : ".").append(step.getPropertyName());
-      }
-    }
+    var path = StrictJson.pathOf(failure);
     var subject = path.isEmpty() ? "The body" : "The value of " + path;
     if (failure instanceof UnrecognizedPropertyException unknown) {
       var known = unknown.getKnownPropertyIds().stream().map(String::valueOf).sorted().toList();

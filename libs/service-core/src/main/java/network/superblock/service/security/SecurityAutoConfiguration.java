@@ -1,10 +1,10 @@
 package network.superblock.service.security;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import network.superblock.messages.file.UnusableFileException;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.settings.ReloadedFile;
 import org.slf4j.Logger;
@@ -56,11 +56,9 @@ public class SecurityAutoConfiguration {
     var file = Objects.requireNonNull(properties.keysFile());
     try {
       return new ReloadedFile<>("API keys", file, properties.reload(), ApiKeys::parse);
-    } catch (IOException e) {
+    } catch (UnusableFileException e) {
       var advice = ". Mount a file with a line for each key, as `superblock keys api` prints it";
-      throw new IllegalArgumentException(KEYS_FILE + " cannot be read: " + file + advice, e);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(KEYS_FILE + " " + file + ", " + e.getMessage(), e);
+      throw new IllegalArgumentException(KEYS_FILE + ": " + e.getMessage() + advice, e);
     }
   }
 

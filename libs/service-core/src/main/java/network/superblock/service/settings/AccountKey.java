@@ -1,6 +1,5 @@
 package network.superblock.service.settings;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
@@ -10,6 +9,7 @@ import network.superblock.ethereum.signature.Signature;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.messages.envelope.KeyFile;
+import network.superblock.messages.file.UnusableFileException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ConcurrentLruCache;
 
@@ -41,11 +41,15 @@ public final class AccountKey {
       return file != null && isSet(file)
           ? KeyFile.read(file)
           : SigningKey.fromHex(String.valueOf(key));
-    } catch (IOException e) {
-      throw new IllegalArgumentException("the key file cannot be read: " + file, e);
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(prefix + "key: " + e.getMessage(), e);
+      throw unusable(prefix, e);
     }
+  }
+
+  /** Adds the setting's name to the error of a key or a key file. */
+  static IllegalArgumentException unusable(String prefix, IllegalArgumentException cause) {
+    var setting = prefix + (cause instanceof UnusableFileException ? "key-file" : "key");
+    return new IllegalArgumentException(setting + ": " + cause.getMessage(), cause);
   }
 
   private static boolean isSet(@Nullable Object setting) {

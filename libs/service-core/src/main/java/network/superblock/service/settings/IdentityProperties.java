@@ -59,10 +59,13 @@ public record IdentityProperties(
     if (signer != null) {
       return new RemoteSigner(signer);
     }
-    if (key != null) {
-      return SigningKey.fromHex(key);
+    try {
+      return key != null
+          ? SigningKey.fromHex(key)
+          : SigningKeyFile.open(requireNonNull(keyFile), reload);
+    } catch (IllegalArgumentException e) {
+      throw AccountKey.unusable("superblock.identity.", e);
     }
-    return SigningKeyFile.open(requireNonNull(keyFile), reload);
   }
 
   @Override

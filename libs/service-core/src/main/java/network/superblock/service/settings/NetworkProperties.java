@@ -6,7 +6,6 @@ import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Positive;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import network.superblock.ethereum.Hash32;
 import network.superblock.messages.Topic;
@@ -18,7 +17,6 @@ import network.superblock.protocol.message.settlement.Ledger;
 import org.hibernate.validator.constraints.time.DurationMin;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.boot.convert.DurationUnit;
 import org.springframework.validation.annotation.Validated;
 
 /**
@@ -49,8 +47,7 @@ public record NetworkProperties(
     @DefaultValue(SlotSchedule.DEFAULT_SLOT_SECONDS + "s") Duration slotDuration,
     @DefaultValue("8s") Duration sealCutover,
     @DefaultValue(SlotSchedule.DEFAULT_SCP_SECONDS + "s") Duration scpTimer,
-    @DefaultValue("48s") @DurationUnit(ChronoUnit.SECONDS) @DurationMin(nanos = 0)
-        Duration minL1Depth,
+    @DefaultValue("48s") @DurationMin(nanos = 0) Duration minL1Depth,
     @DefaultValue("" + Topic.DEFAULT_PARTITIONS) @Positive int partitions) {
 
   public NetworkProperties {

@@ -1,7 +1,5 @@
 package network.superblock.service.settings;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -9,7 +7,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import network.superblock.service.lifecycle.Failures;
+import network.superblock.messages.file.TextFile;
+import network.superblock.messages.file.UnusableFileException;
 import network.superblock.service.lifecycle.OutageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +21,8 @@ import org.slf4j.LoggerFactory;
 public final class ReloadedFile<T> implements Supplier<T>, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(ReloadedFile.class);
-  private static final int MAX_BYTES = 1 << 20;
+
+  private record Loaded<T>(String text, T content) {}
 
   private final String name;
   private final Path file;
@@ -30,49 +30,42 @@ public final class ReloadedFile<T> implements Supplier<T>, AutoCloseable {
   private final OutageLog outage;
   private final ScheduledExecutorService polling =
       Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
-  private String text;
-  private volatile T content;
+  private volatile Loaded<T> loaded;
 
   /** Loads a file and starts polling it for changes. Throws if this first load fails. */
-  public ReloadedFile(String name, Path file, Duration interval, Function<String, T> parser)
-      throws IOException {
+  public ReloadedFile(String name, Path file, Duration interval, Function<String, T> parser) {
     this.name = name;
     this.file = file;
     this.parser = parser;
     this.outage = new OutageLog(log, file + " can be used again");
-    this.text = read();
-    this.content = parser.apply(text);
-    log.info("{} in force: {}", name, content);
+    this.loaded = load(file, parser);
+    log.info("{} in force: {}", name, loaded.content());
     var nanos = interval.toNanos();
     var _ = polling.scheduleWithFixedDelay(this::reload, nanos, nanos, TimeUnit.NANOSECONDS);
   }
 
   @Override
   public T get() {
-    return content;
+    return loaded.content();
   }
 
   /** Reloads a configuration file, and keeps the previous content if it is missing or invalid. */
   public synchronized void reload() {
     try {
-      var current = read();
-      if (!current.equals(text)) {
-        content = parser.apply(current);
-        text = current;
-        log.info("{} in force from now on: {}", name, content);
+      var current = load(file, parser);
+      if (!current.text().equals(loaded.text())) {
+        loaded = current;
+        log.info("{} in force from now on: {}", name, current.content());
       }
       outage.worked();
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (UnusableFileException e) {
       outage.failed(
-          "keeps %s, because %s cannot be used: %s".formatted(content, file, Failures.describe(e)));
+          "keeps %s, because its file cannot be used: %s".formatted(get(), e.getMessage()));
     }
   }
 
-  private String read() throws IOException {
-    if (Files.size(file) > MAX_BYTES) {
-      throw new IllegalArgumentException(file + " is too large");
-    }
-    return Files.readString(file);
+  private static <T> Loaded<T> load(Path file, Function<String, T> parser) {
+    return TextFile.parse(file, text -> new Loaded<>(text, parser.apply(text)));
   }
 
   @Override

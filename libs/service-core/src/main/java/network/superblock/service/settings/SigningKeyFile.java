@@ -1,6 +1,5 @@
 package network.superblock.service.settings;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import network.superblock.ethereum.Address;
@@ -14,13 +13,7 @@ import network.superblock.ethereum.signature.SigningKey;
 record SigningKeyFile(ReloadedFile<SigningKey> key) implements Signer, AutoCloseable {
 
   static SigningKeyFile open(Path file, Duration reload) {
-    try {
-      return new SigningKeyFile(
-          new ReloadedFile<>("signing key", file, reload, hex -> SigningKey.fromHex(hex.strip())));
-    } catch (IOException e) {
-      throw new IllegalArgumentException(
-          "the key file cannot be read: " + file + "; superblock keys generate makes one", e);
-    }
+    return new SigningKeyFile(new ReloadedFile<>("signing key", file, reload, SigningKey::fromHex));
   }
 
   @Override

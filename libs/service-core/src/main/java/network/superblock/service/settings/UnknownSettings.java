@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
@@ -20,18 +20,18 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.origin.Origin;
-import org.springframework.context.ApplicationListener;
+import org.springframework.core.env.Environment;
 
 /**
- * Warns of unknown settings, because a misspelt one silently leaves the default in force. Spring
- * Boot's own check is unsuitable: it stops the service, and ignores environment variables.
+ * Stops a service that has a misspelt setting, which would silently leave the default in force.
+ * Other unknown settings only get a warning, because they may be meant for another service or
+ * release. Spring Boot's own check cannot tell the two apart, and ignores environment variables.
  */
 public final class UnknownSettings
-    implements ConfigurationPropertiesBindHandlerAdvisor,
-        ApplicationListener<ApplicationReadyEvent> {
+    implements ConfigurationPropertiesBindHandlerAdvisor, SmartInitializingSingleton {
 
   private static final Logger log = LoggerFactory.getLogger(UnknownSettings.class);
-  private static final String OURS = "network.superblock.";
+  static final String OURS = "network.superblock.";
 
   /**
    * Valid settings that no {@code @ConfigurationProperties} class declares, listed here so that
@@ -54,7 +54,10 @@ public final class UnknownSettings
   /** Known settings by normalized name, so that SLOT_DURATION and slot-duration are equal. */
   private final Map<String, ConfigurationPropertyName> known = new ConcurrentHashMap<>();
 
-  UnknownSettings() {
+  private final Environment environment;
+
+  UnknownSettings(Environment environment) {
+    this.environment = environment;
     OTHERS.stream().map(ConfigurationPropertyName::of).forEach(this::know);
   }
 
@@ -77,14 +80,14 @@ public final class UnknownSettings
     };
   }
 
+  /** Checks the settings once all are bound, and before the service starts any work. */
   @Override
-  public void onApplicationEvent(ApplicationReadyEvent event) {
-    var environment = event.getApplicationContext().getEnvironment();
+  public void afterSingletonsInstantiated() {
     for (var source : ConfigurationPropertySources.get(environment)) {
       if (source instanceof IterableConfigurationPropertySource named) {
         named.stream()
             .filter(this::isUnknown)
-            .forEach(name -> warn(name, named.getConfigurationProperty(name)));
+            .forEach(name -> report(name, named.getConfigurationProperty(name)));
       }
     }
   }
@@ -96,8 +99,19 @@ public final class UnknownSettings
   private boolean isUnknown(ConfigurationPropertyName name) {
     return name.getNumberOfElements() > 1
         && roots.contains(name.getElement(0, Form.UNIFORM))
-        && !known.containsKey(letters(name))
-        && maps.stream().noneMatch(map -> map.isAncestorOf(name));
+        && !known.containsKey(letters(name));
+  }
+
+  private void report(ConfigurationPropertyName name, @Nullable ConfigurationProperty property) {
+    var intended = Misspellings.intended(name, known.values());
+    if (intended.isPresent()) {
+      throw new IllegalArgumentException(
+          "%s is unknown. Did you mean %s? It comes from %s"
+              .formatted(name, intended.get(), Origin.from(property)));
+    }
+    if (maps.stream().noneMatch(map -> map.isAncestorOf(name))) {
+      warn(name, property);
+    }
   }
 
   /**

@@ -23,8 +23,6 @@ import org.springframework.validation.FieldError;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class WrongSettingAnalyzer implements FailureAnalyzer {
 
-  private static final String OURS = "network.superblock.";
-
   @Override
   public @Nullable FailureAnalysis analyze(Throwable failure) {
     var binding = Failures.find(failure, BindException.class).orElse(null);
@@ -46,7 +44,13 @@ final class WrongSettingAnalyzer implements FailureAnalyzer {
         var element = target.asCollection().getGeneric().resolve(target.toClass());
         var type = expected(element.getSimpleName());
         var source = origin == null ? "" : " It comes from " + origin + ".";
-        return analysis(binding.getName() + " cannot be read as " + type, source, failure);
+        var why =
+            Failures.causes(cause)
+                .filter(it -> it instanceof IllegalArgumentException && isOurs(it))
+                .map(it -> ": " + it.getMessage())
+                .findFirst()
+                .orElse("");
+        return analysis(binding.getName() + " cannot be read as " + type + why, source, failure);
       }
       if (cause instanceof IllegalArgumentException && isOurs(cause)) {
         var message = String.valueOf(cause.getMessage());
@@ -61,7 +65,7 @@ final class WrongSettingAnalyzer implements FailureAnalyzer {
 
   private static boolean isOurs(Throwable failure) {
     var frames = failure.getStackTrace();
-    return frames.length > 0 && frames[0].getClassName().startsWith(OURS);
+    return frames.length > 0 && frames[0].getClassName().startsWith(UnknownSettings.OURS);
   }
 
   private static FailureAnalysis analysis(String what, String origin, Throwable failure) {
@@ -81,10 +85,11 @@ final class WrongSettingAnalyzer implements FailureAnalyzer {
   private static String expected(String type) {
     return switch (type) {
       case "Duration" -> "a duration such as 500ms, 12s or PT1M";
+      case "DataSize" -> "a size such as 512KB or 16GB";
       case "Instant" -> "a time such as 2026-01-31T12:00:00Z";
       case "URI" -> "an address such as http://host:8545";
-      case "Address" -> "20 bytes in hex, which need quotes in YAML";
-      case "int", "long", "Integer", "Long" -> "a whole number";
+      case "Address" -> "20 bytes in hex (in YAML, with quotes)";
+      case "short", "int", "long", "Integer", "Long", "BigInteger" -> "a whole number";
       default -> type;
     };
   }

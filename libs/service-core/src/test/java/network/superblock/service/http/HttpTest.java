@@ -5,6 +5,7 @@ import static java.net.http.HttpRequest.BodyPublishers.ofString;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.math.BigInteger;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.superblock.api.Page;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.service.lifecycle.ServiceApplication;
@@ -52,6 +54,8 @@ class HttpTest {
 
   record Order(List<Leg> transactions) {}
 
+  record Payment(@Nullable Address to, @Nullable Long gas, @Nullable BigInteger amount) {}
+
   @Configuration(proxyBeanMethods = false)
   @EnableAutoConfiguration
   @Import(Api.class)
@@ -71,6 +75,11 @@ class HttpTest {
     @PostMapping("/orders")
     Mono<Order> post(@RequestBody Order order) {
       return Mono.just(order);
+    }
+
+    @PostMapping("/payments")
+    Mono<Payment> pay(@RequestBody Payment payment) {
+      return Mono.just(payment);
     }
 
     @GetMapping("/chains/{chain}")
@@ -161,6 +170,24 @@ class HttpTest {
         .contains(words)
         .doesNotContain("network.superblock", "java.", "Exception");
     assertThat(problem.get("instance").asString()).isEqualTo("/orders");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"to":"0xcA11bde05977b3631167028862bE2a173976CA12"} | to is not valid: the address has a wrong EIP-55
+          {"amount":"1","amount":"2000"}                      | The field "amount" is given twice
+          {"gas":90000.7}                                     | The field gas must be a whole number
+          {"amount":1.2139101418836487e21}                    | The field amount must be a whole number
+          {"gas":9223372036854775808}                         | The field gas is out of range
+          {"gas":1} {"gas":2}                                 | The body
+          """)
+  void refusesABodyThatShowsItsOwnMistake(String body, String words) throws Exception {
+    var request = request("/payments").header("content-type", "application/json");
+    var response = send(request.POST(HttpRequest.BodyPublishers.ofString(body)).build());
+    assertThat(problem(response, 400).get("detail").asString()).contains(words);
   }
 
   @Test

@@ -74,7 +74,7 @@ class ApiKeyTest {
   @Test
   void aFileThatCannotBeReadLeavesTheKeysInForce() throws Exception {
     var path = directory.resolve("keys");
-    Files.writeString(path, "ops operate sha256:" + HASH);
+    Files.writeString(path, "\uFEFFops operate sha256:" + HASH + "\r\n");
     try (var file = new ReloadedFile<>("API keys", path, Duration.ofHours(1), ApiKeys::parse)) {
       Files.writeString(path, "ops operate");
       file.reload();
@@ -100,7 +100,7 @@ class ApiKeyTest {
   void noServiceStartsWithAFileThatIsNotThere() {
     var file = directory.resolve("nothing").toString();
     assertThatThrownBy(() -> start(Map.of("superblock.security.keys-file", file)))
-        .hasStackTraceContaining("superblock.security.keys-file cannot be read: " + file);
+        .hasStackTraceContaining("superblock.security.keys-file: " + file + " cannot be read");
   }
 
   private static void start(Map<String, String> settings) {

@@ -54,7 +54,7 @@ class SettingsTest {
 
   @Test
   void readTheKeyFromAFile() throws Exception {
-    var file = Files.writeString(directory.resolve("key"), "0x" + KEY + "\n");
+    var file = Files.writeString(directory.resolve("key"), "\uFEFF0x" + KEY + "\r\n");
     runner
         .withPropertyValues("superblock.identity.key=", "superblock.identity.key-file=" + file)
         .run(context ->
@@ -123,13 +123,14 @@ class SettingsTest {
                 "--superblock.identity.key-file=/nowhere/key"))
         .isInstanceOf(BeansException.class);
     assertThat(output.getAll())
-        .contains("the key file cannot be read: /nowhere/key; superblock keys generate makes one")
-        .doesNotContain("\tat ");
+        .contains(
+            "superblock.identity.key-file: /nowhere/key cannot be read: there is no such file")
+        .doesNotContain("\tat ", "generate");
   }
 
   @Test
   @ExtendWith(OutputCaptureExtension.class)
-  void aMisspeltSettingIsNamedWithWhatThereIs(CapturedOutput output) {
+  void anUnknownSettingIsNamedWithWhatThereIs(CapturedOutput output) {
     var service = new SpringApplication(SettingsAutoConfiguration.class, UnknownSettings.class);
     try (var _ =
         service.run(
@@ -138,11 +139,11 @@ class SettingsTest {
             "--superblock.network.genesis=2026-01-01T00:00:00Z",
             "--superblock.network.genesis-hash=0x" + "11".repeat(32),
             "--SUPERBLOCK_NETWORK_SLOT_DURATION=12s",
-            "--superblock.network.slot-duratoin=secret",
+            "--superblock.network.slot-length=secret",
             "--superblock.identity.sender=slot-service/a",
             "--superblock.identity.key=" + KEY)) {
       assertThat(output.getAll())
-          .contains("nothing reads the setting superblock.network.slot-duratoin")
+          .contains("nothing reads the setting superblock.network.slot-length")
           .contains("in superblock.network there are genesis, genesis-hash, id, ")
           .containsOnlyOnce("nothing reads")
           .doesNotContain("secret");

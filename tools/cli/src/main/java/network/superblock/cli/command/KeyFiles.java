@@ -3,11 +3,11 @@ package network.superblock.cli.command;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.messages.envelope.KeyFile;
+import network.superblock.messages.file.UnusableFileException;
 
 /** Reads and writes files that contain a secret. */
 public final class KeyFiles {
@@ -33,11 +33,8 @@ public final class KeyFiles {
   public static SigningKey read(Path key) throws IOException {
     try {
       return KeyFile.read(key);
-    } catch (NoSuchFileException e) {
-      throw new RefusedException("there is no key file " + key);
-    } catch (IllegalArgumentException e) {
-      throw new RefusedException(
-          key + " is not a signing key. 'superblock keys generate' creates one");
+    } catch (UnusableFileException e) {
+      throw new RefusedException(String.valueOf(e.getMessage()));
     }
   }
 }

@@ -37,6 +37,10 @@ final class SettingsPage {
       This page is generated from the services' `@ConfigurationProperties` records. A setting's full name is its
       heading, a dot and its row. Give it in YAML, as an argument (`--superblock.slot.seal-grace=250ms`), or in the
       environment (`SUPERBLOCK_SLOT_SEALGRACE=250ms`). A group's settings are required only if you use that group.
+
+      A service does not start with a setting that shows its own mistake: a duration or size without its unit, a YAML
+      float such as `0.5` or `3e21` for a whole number, an address with a wrong EIP-55 checksum, or a name that differs
+      from a known one by a letter or two. It only warns of other unknown settings.
       """;
 
   /** The source files of the records, by their class names. */

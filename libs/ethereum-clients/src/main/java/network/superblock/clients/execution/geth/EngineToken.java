@@ -3,8 +3,6 @@ package network.superblock.clients.execution.geth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -15,6 +13,8 @@ import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.signature.HexSecret;
+import network.superblock.messages.file.TextFile;
 import okhttp3.Interceptor;
 import okhttp3.Response;
 import tools.jackson.core.JacksonException;
@@ -45,17 +45,11 @@ public final class EngineToken implements Interceptor {
    * Loads the Engine API's JWT secret from a file: 32 bytes in hex, as for geth's {@code
    * --authrpc.jwtsecret}.
    *
-   * @throws IllegalArgumentException if the file holds something else
+   * @throws IllegalArgumentException if the file cannot be read, or holds something else
    */
   public static EngineToken of(Path file, InstantSource clock) {
-    try {
-      return new EngineToken(Hash32.fromHex(Files.readString(file).strip()), clock);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the execution client's secret " + file, e);
-    } catch (IllegalArgumentException _) {
-      // Drop the original exception, whose message would reveal the JWT secret.
-      throw new IllegalArgumentException(file + " does not hold 32 bytes in hex");
-    }
+    var secret = TextFile.parse(file, text -> HexSecret.parse("a JWT secret", text));
+    return new EngineToken(Hash32.of(secret), clock);
   }
 
   @Override
