@@ -1,15 +1,29 @@
 package network.superblock.client;
 
 import java.time.Duration;
+import java.util.Optional;
 import network.superblock.api.Problem;
 import network.superblock.protocol.UntrustedText;
+import network.superblock.protocol.XtId;
 import org.jspecify.annotations.Nullable;
 
 /** A call of the REST API has failed. The message is safe to show on a terminal. */
 public abstract sealed class ApiException extends RuntimeException {
 
+  private transient @Nullable XtId xt;
+
   private ApiException(String message, @Nullable Throwable cause) {
     super(printable(message), cause);
+  }
+
+  /** Returns the ID of the xT that was being submitted or awaited; empty for any other call. */
+  public Optional<XtId> xtId() {
+    return Optional.ofNullable(xt);
+  }
+
+  ApiException about(@Nullable XtId id) {
+    this.xt = id;
+    return this;
   }
 
   /** Returns whether the failure is transient, so that a retry may succeed. */
@@ -41,6 +55,10 @@ public abstract sealed class ApiException extends RuntimeException {
       return problem.name().equals(name);
     }
 
+    boolean isForLoad() {
+      return is("overloaded") || is("rate-limited");
+    }
+
     @Override
     public boolean isTemporary() {
       // A reverse proxy's 408 or 429 response has no RFC 9457 problem type, but is retryable too.
@@ -67,8 +85,9 @@ public abstract sealed class ApiException extends RuntimeException {
   /** The response is too large, or does not match the API's schema. */
   public static final class BadResponse extends ApiException {
 
-    BadResponse(String message, @Nullable Throwable cause) {
-      super(message, cause);
+    /** It has no cause, because a parser's exception quotes the response verbatim. */
+    BadResponse(String message) {
+      super(message, null);
     }
 
     @Override

@@ -139,7 +139,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
 
   private <T> Mono<T> requireBodyInTime(Mono<T> response) {
     return response
-        .switchIfEmpty(Mono.error(() -> unreadable("it is empty", null)))
+        .switchIfEmpty(Mono.error(() -> unreadable("it is empty")))
         .timeout(timeout)
         .onErrorMap(this::explained);
   }
@@ -155,13 +155,11 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
       return new ApiException.Unreachable(server + " does not respond", failure);
     }
     return unreadable(
-        cause instanceof JacksonException json ? json.getOriginalMessage() : cause.getMessage(),
-        failure);
+        cause instanceof JacksonException json ? json.getOriginalMessage() : cause.getMessage());
   }
 
-  private ApiException unreadable(@Nullable String why, @Nullable Throwable cause) {
-    return new ApiException.BadResponse(
-        "the response of " + server + " cannot be read: " + why, cause);
+  private ApiException unreadable(@Nullable String why) {
+    return new ApiException.BadResponse("the response of " + server + " cannot be read: " + why);
   }
 
   /**

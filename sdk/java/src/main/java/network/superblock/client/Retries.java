@@ -4,33 +4,56 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
-/** Retries with exponential backoff and full jitter, using the TypeScript SDK's parameters. */
+/**
+ * Paces the retries of one call within a time limit, with exponential backoff and full jitter. It
+ * uses the TypeScript SDK's parameters.
+ */
 final class Retries {
 
   private static final long FIRST_SPREAD_MILLIS = 1_000;
   private static final long WIDEST_SPREAD_MILLIS = 8_000;
 
-  private Retries() {}
+  private final long start = System.nanoTime();
+  private final Duration limit;
+  private long spread = FIRST_SPREAD_MILLIS;
+
+  Retries(Duration limit) {
+    this.limit = limit;
+  }
 
   /** Retries an API call with backoff while it is rejected as overloaded or rate-limited. */
   static <T> T whileOverloaded(Supplier<T> call, Duration limit) {
-    var start = System.nanoTime();
-    for (var spread = FIRST_SPREAD_MILLIS; ; spread = Math.min(2 * spread, WIDEST_SPREAD_MILLIS)) {
+    var retries = new Retries(limit);
+    while (true) {
       try {
         return call.get();
       } catch (ApiException.Refused refusal) {
-        var pause = refusal.retryAfter().plusMillis(ThreadLocalRandom.current().nextLong(spread));
-        var isInTime = pause.plusNanos(System.nanoTime() - start).compareTo(limit) < 0;
-        var isForLoad = refusal.is("overloaded") || refusal.is("rate-limited");
-        if (!isForLoad || !isInTime || !sleep(pause)) {
+        if (!refusal.isForLoad() || !retries.pause(refusal.retryAfter())) {
           throw refusal;
         }
       }
     }
   }
 
-  /** Sleeps, and returns false if the thread was interrupted. */
-  private static boolean sleep(Duration pause) {
+  Duration elapsed() {
+    return Duration.ofNanos(System.nanoTime() - start);
+  }
+
+  Duration remaining() {
+    var rest = limit.minus(elapsed());
+    return rest.isNegative() ? Duration.ZERO : rest;
+  }
+
+  /**
+   * Sleeps for {@code asked} plus jitter. Returns false if the next try would begin after the
+   * limit, or if the thread is interrupted.
+   */
+  boolean pause(Duration asked) {
+    var pause = asked.plusMillis(ThreadLocalRandom.current().nextLong(spread));
+    spread = Math.min(2 * spread, WIDEST_SPREAD_MILLIS);
+    if (pause.compareTo(remaining()) >= 0) {
+      return false;
+    }
     try {
       Thread.sleep(pause);
       return true;

@@ -42,6 +42,9 @@ import reactor.core.publisher.Flux;
  */
 public final class SuperblockClient {
 
+  /** A timeout that never expires, for a wait that must end with the xT's outcome. */
+  public static final Duration NO_TIMEOUT = Duration.ofNanos(Long.MAX_VALUE);
+
   private static final int MAX_RESPONSE_BYTES = 32 << 20;
 
   interface ConsoleApi {
@@ -200,7 +203,7 @@ public final class SuperblockClient {
 
   /**
    * Has the queue fill in nonces, gas and fees for unsigned calls, then signs and submits them as
-   * an xT. Does not wait for it to commit or abort.
+   * an xT, as {@link #submit(XtRequest)} does. Does not wait for it to commit or abort.
    *
    * @throws XtException as {@link XtSigner#sign} does
    */
@@ -208,19 +211,46 @@ public final class SuperblockClient {
     return submit(signer.sign(calls, withBackOff(() -> xts().prepare(calls))));
   }
 
-  /** Submits a signed xT, and returns its id once the queue has stored it. Idempotent. */
+  /**
+   * Submits a signed xT, and returns its id once the queue has stored it. Idempotent. If a response
+   * is lost, it sends the same bytes again until the queue responds.
+   *
+   * @throws ApiException with the xT's id, if the queue has not taken the xT
+   */
   public XtId submit(XtRequest xt) {
-    withBackOff(() -> xts().submit(XtSubmission.of(xt)));
-    return xt.id();
+    return submit(xt, NO_TIMEOUT);
   }
 
   /**
-   * Gives a signed order to the relayer, and returns its xT. Idempotent.
+   * Submits a signed xT, and starts no request after the timeout.
+   *
+   * @throws XtException.TimedOut if it is unknown by then whether the queue has the xT
+   */
+  public XtId submit(XtRequest xt, Duration timeout) {
+    var body = XtSubmission.of(xt);
+    Supplier<XtId> request = () -> requireNonNull(xts().submit(body).getBody()).xtId();
+    return new Submission(request, new Retries(timeout), this.timeout)
+        .post(xt.id(), /* wasPosted= */ false);
+  }
+
+  /**
+   * Gives a signed order to the relayer, and returns its first xT. Idempotent. If a response is
+   * lost, it sends the same order again until the relayer responds. The relayer replaces an xT that
+   * fails, so follow the order with {@link #waitForOrder(SignedOrder)}.
    *
    * @throws XtException.NoReceiver if the order's receiver is a smart wallet that the receiving
    *     rollup lacks. No key belongs to that address, so tokens there may be lost for good.
    */
   public XtId relay(SignedOrder signed) {
+    return relay(signed, NO_TIMEOUT);
+  }
+
+  /**
+   * Gives a signed order to the relayer, and starts no request after the timeout.
+   *
+   * @throws XtException.TimedOut if it is unknown by then whether the relayer has the order
+   */
+  public XtId relay(SignedOrder signed, Duration timeout) {
     var receiver = signed.order().receiver();
     var far = signed.order().receiveChainId();
     if (!far.equals(signed.chainId())
@@ -228,7 +258,51 @@ public final class SuperblockClient {
         && !isContract(far, receiver)) {
       throw new XtException.NoReceiver(receiver, far);
     }
-    return requireNonNull(withBackOff(() -> relayer().relay(signed)).getBody()).xtId();
+    return submissionOf(signed, new Retries(timeout)).post(null, /* wasPosted= */ false);
+  }
+
+  /**
+   * Waits until an order that was given to {@link #relay} is {@code INCLUDED}, or until the relayer
+   * refuses it. It follows the order from each failed xT to the next, and trusts the relayer to
+   * name them.
+   *
+   * @return the report of the xT in which the order has run
+   * @throws ApiException.Refused if the relayer has given the order up
+   * @throws XtException.Broken if a rollup has lost its leg
+   */
+  public XtReport waitForOrder(SignedOrder signed) {
+    return waitForOrder(signed, StatusName.INCLUDED, NO_TIMEOUT);
+  }
+
+  /**
+   * Waits until an order's xT has the status {@code goal}, or a later one on its way to L1.
+   *
+   * @throws XtException.TimedOut if the time runs out first
+   */
+  public XtReport waitForOrder(SignedOrder signed, StatusName goal, Duration timeout) {
+    var retries = new Retries(timeout);
+    var submission = submissionOf(signed, retries);
+    for (var xt = submission.post(null, true); ; xt = submission.post(xt, true)) {
+      try {
+        return waitFor(xt, goal, retries.remaining());
+      } catch (XtException.Ended | ApiException.Refused e) {
+        // The relayer goes on with an order whose xT has failed, or has not reached the queue yet.
+        if (e instanceof ApiException.Refused refusal && !refusal.is("not-found")) {
+          throw refusal;
+        }
+      }
+      if (!retries.pause(Duration.ZERO)) {
+        throw new XtException.TimedOut(xt, retries.elapsed(), "its order may get another xT");
+      }
+    }
+  }
+
+  /**
+   * Waits until an xT is {@code INCLUDED}, from which on balances and receipts show it, or until it
+   * can no longer run. It throws as {@link #waitFor(XtId, StatusName, Duration)} does.
+   */
+  public XtReport waitFor(XtId xt) {
+    return waitFor(xt, StatusName.INCLUDED, NO_TIMEOUT);
   }
 
   /**
@@ -236,6 +310,7 @@ public final class SuperblockClient {
    * xT's event stream, and reconnects until the timeout.
    *
    * @return the xT's report at that moment
+   * @throws XtException.Broken if a rollup has lost its leg
    * @throws XtException.Ended with the reason, if the xT ends in another way
    * @throws XtException.TimedOut with the last status, if the time runs out first
    * @throws ApiException if the network does not know the xT, or its response cannot be read
@@ -255,7 +330,9 @@ public final class SuperblockClient {
         follower(xt)
             .until(status -> status.hasReached(goal) || status.hasEnded(), timeout, onEvent);
     if (!report.status().hasReached(goal)) {
-      throw new XtException.Ended(report);
+      throw report.status() == StatusName.BROKEN
+          ? new XtException.Broken(report)
+          : new XtException.Ended(report);
     }
     return report;
   }
@@ -280,6 +357,11 @@ public final class SuperblockClient {
   private boolean isContract(ChainId chain, Address account) {
     var code = rollup(chain).codeAt(account);
     return !code.isEmpty() && !code.toHex().startsWith("ef0100");
+  }
+
+  private Submission submissionOf(SignedOrder signed, Retries retries) {
+    return new Submission(
+        () -> requireNonNull(relayer().relay(signed).getBody()).xtId(), retries, timeout);
   }
 
   private XtFollower follower(XtId xt) {

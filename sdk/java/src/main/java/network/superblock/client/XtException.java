@@ -1,6 +1,7 @@
 package network.superblock.client;
 
 import java.time.Duration;
+import java.util.Optional;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtReport;
 import network.superblock.ethereum.Address;
@@ -71,7 +72,7 @@ public abstract sealed class XtException extends RuntimeException {
     }
   }
 
-  /** The xT reached a terminal status other than the awaited one. */
+  /** The xT reached a terminal status other than the awaited one, and is not {@link Broken}. */
   public static final class Ended extends XtException {
     private final transient XtReport report;
 
@@ -85,12 +86,42 @@ public abstract sealed class XtException extends RuntimeException {
     }
   }
 
-  /** Waiting for an xT's status timed out. The xT is unaffected, and may still commit. */
-  public static final class TimedOut extends XtException {
+  /**
+   * The xT has committed, but one of its rollups will never execute its leg. The other legs may
+   * have taken effect, so sending it again could repeat them.
+   */
+  public static final class Broken extends XtException {
+    private final transient XtReport report;
 
-    TimedOut(XtId xt, Duration timeout, String lastState) {
+    Broken(XtReport report) {
       super(
-          "gave up waiting for xT %s after %d s: %s".formatted(xt, timeout.toSeconds(), lastState));
+          "part of xT %s may have taken effect. Do not send it again. It is %s"
+              .formatted(report.xtId(), inWords(report.status(), report.reason())));
+      this.report = report;
+    }
+
+    public XtReport report() {
+      return report;
+    }
+  }
+
+  /**
+   * The caller's timeout ended a submission or a wait. The xT or the order may still commit, so do
+   * not sign another. Repeat the call with the same arguments to resume it.
+   */
+  public static final class TimedOut extends XtException {
+    private final transient @Nullable XtId xt;
+
+    TimedOut(@Nullable XtId xt, Duration waited, String lastState) {
+      super(
+          "gave up waiting for %s after %d s: %s"
+              .formatted(xt == null ? "the order" : "xT " + xt, waited.toSeconds(), lastState));
+      this.xt = xt;
+    }
+
+    /** Returns the xT's ID; empty for an order to which the relayer has not responded. */
+    public Optional<XtId> xtId() {
+      return Optional.ofNullable(xt);
     }
   }
 

@@ -82,6 +82,7 @@ final class XtFollower {
         .concatMap(_ -> calls.report(xt).retryWhen(whileTemporary()))
         .filter(report -> wanted.test(report.status()))
         .next()
+        .onErrorMap(ApiException.class, failure -> failure.about(xt))
         .timeout(timeout, Mono.empty())
         .blockOptional()
         .orElseThrow(() -> new XtException.TimedOut(xt, timeout, describeState()));

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -20,18 +21,26 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import network.superblock.api.ApiJson;
 import network.superblock.api.Problem;
+import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.AdmissionReport;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.queue.XtTraffic;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,10 +57,27 @@ class SuperblockClientTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final String JSON = "application/json";
   private static final String EVENTS = "text/event-stream";
+  private static final HttpHandler LOST = HttpExchange::close;
+  private static final XtRequest SIGNED =
+      new XtRequest(
+          Stream.of(1, 2)
+              .map(id -> new TransactionRequest(new ChainId(id), List.of(Bytes.fromHex("0x01"))))
+              .toList());
+  private static final SignedOrder ORDER =
+      ApiJson.MAPPER.readValue(
+          """
+          {"chainId": 1, "user": "%1$s", "signature": "0x01",
+           "permit": {"permitted": {"token": "%1$s", "amount": "1"}, "nonce": "1", "deadline": "1"},
+           "order": {"app": "%1$s", "data": "0x", "receiver": "%1$s", "receiveChainId": 1,
+                     "receiveToken": "%1$s", "receiveAtLeast": "0", "relayer": "%1$s", "fee": "0"}}
+          """
+              .formatted("0x" + "35".repeat(20)),
+          SignedOrder.class);
 
   private final Queue<HttpHandler> responses = new ConcurrentLinkedQueue<>();
   private final Queue<HttpHandler> streams = new ConcurrentLinkedQueue<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final List<String> bodies = new CopyOnWriteArrayList<>();
   private final List<String> resumedAfter = new CopyOnWriteArrayList<>();
   private final CountDownLatch hungUp = new CountDownLatch(1);
   private final HttpServer server;
@@ -69,6 +95,7 @@ class SuperblockClientTest {
             resumedAfter.add(String.valueOf(headers.getFirst("Last-Event-ID")));
           } else {
             requests.add(exchange.getRequestURI() + " " + headers.getFirst("Authorization"));
+            bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
           }
           (isStream ? streams : responses).remove().handle(exchange);
         });
@@ -281,7 +308,7 @@ class SuperblockClientTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"ABORTED", "EXPIRED", "CANCELLED", "REPLACED", "BROKEN"})
+  @EnumSource(names = {"ABORTED", "EXPIRED", "CANCELLED", "REPLACED"})
   void aWaitThrowsWithTheReasonOfAnotherEnd(StatusName end) {
     streams.add(begun(200, EVENTS, event(1, end)));
     responses.add(report(end));
@@ -289,6 +316,99 @@ class SuperblockClientTest {
     assertThatExceptionOfType(XtException.Ended.class)
         .isThrownBy(() -> client.waitFor(XT, COMMITTED, LONG))
         .withMessage("the xT ended " + end + ". It was late.");
+  }
+
+  @Test
+  void aBrokenXtIsNotReportedAsOneWithoutEffect() {
+    streams.add(begun(200, EVENTS, event(1, StatusName.BROKEN)));
+    responses.add(report(StatusName.BROKEN));
+
+    assertThatThrownBy(() -> client.waitFor(XT, INCLUDED, LONG))
+        .isInstanceOf(XtException.Broken.class)
+        .isNotInstanceOf(XtException.Ended.class)
+        .hasMessageContaining("Do not send it again");
+  }
+
+  @Test
+  void aSubmissionRepeatsItsBytesAfterALostResponse() {
+    responses.addAll(List.of(LOST, problem(404, "not-found", "No route"), accepted(SIGNED.id())));
+
+    assertThat(client.submit(SIGNED)).isEqualTo(SIGNED.id());
+    assertThat(bodies).hasSize(3).containsOnly(bodies.getFirst());
+  }
+
+  @Test
+  void anOrderRepeatsItsBytesAfterALostResponse() {
+    responses.addAll(List.of(LOST, accepted(XT)));
+
+    assertThat(client.relay(ORDER)).isEqualTo(XT);
+    assertThat(bodies).hasSize(2).containsOnly(bodies.getFirst());
+  }
+
+  @Test
+  void anUnreadableResponseCannotControlATerminalThroughItsCause() {
+    responses.add(whole(200, JSON, "{'paused': true, 'traffic': 'a\\u001b[2J'}"));
+
+    assertThatExceptionOfType(ApiException.BadResponse.class)
+        .isThrownBy(client.xts()::admission)
+        .satisfies(failure -> assertThat(Throwables.getStackTrace(failure)).doesNotContain("\033"));
+  }
+
+  @Test
+  void everyFailureOfASignedXtHasItsId() {
+    var id = Optional.of(SIGNED.id());
+    responses.addAll(List.of(LOST, problem(422, "bad-deadline", "Past")));
+    responses.addAll(List.of(problem(503, "admission-paused", "Paused"), overloaded("3600"), LOST));
+    streams.add(problem(404, "not-found", "No such xT"));
+
+    for (var problem : List.of("bad-deadline", "admission-paused", "overloaded")) {
+      assertThatExceptionOfType(ApiException.Refused.class)
+          .isThrownBy(() -> client.submit(SIGNED))
+          .matches(refusal -> refusal.is(problem) && refusal.xtId().equals(id));
+    }
+    assertThatExceptionOfType(XtException.TimedOut.class)
+        .isThrownBy(() -> client.submit(SIGNED, Duration.ZERO))
+        .matches(timeout -> timeout.xtId().equals(id));
+    assertThatExceptionOfType(ApiException.Refused.class)
+        .isThrownBy(() -> client.waitFor(SIGNED.id()))
+        .matches(refusal -> refusal.xtId().equals(id));
+  }
+
+  @Test
+  void aSubmissionThatReachedNoServerFailsAtOnce() {
+    server.stop(0);
+
+    assertThatExceptionOfType(ApiException.Unreachable.class)
+        .isThrownBy(() -> client.submit(SIGNED))
+        .matches(failure -> failure.xtId().equals(Optional.of(SIGNED.id())));
+  }
+
+  @Test
+  void anInterruptedSubmissionMayStillCommit() {
+    var caller = Thread.currentThread();
+    responses.add(_ -> caller.interrupt());
+
+    assertThatThrownBy(() -> client.submit(SIGNED)).isInstanceOf(XtException.TimedOut.class);
+    assertThat(Thread.interrupted()).isTrue();
+  }
+
+  @Test
+  void anOrderIsFollowedToItsNextXtUntilThatIsIncluded() {
+    responses.addAll(List.of(accepted(XT), report(StatusName.EXPIRED)));
+    streams.add(begun(200, EVENTS, event(1, StatusName.EXPIRED)));
+    responses.addAll(List.of(accepted(SIGNED.id()), report(INCLUDED)));
+    streams.add(begun(200, EVENTS, event(1, COMMITTED) + event(2, INCLUDED)));
+
+    assertThat(client.waitForOrder(ORDER).status()).isEqualTo(INCLUDED);
+    assertThat(requests.getLast()).contains(SIGNED.id().toString());
+  }
+
+  @Test
+  void aBrokenOrderIsNotPostedAgain() {
+    responses.addAll(List.of(accepted(XT), report(StatusName.BROKEN)));
+    streams.add(begun(200, EVENTS, event(1, StatusName.BROKEN)));
+
+    assertThatThrownBy(() -> client.waitForOrder(ORDER)).isInstanceOf(XtException.Broken.class);
   }
 
   @Test
@@ -353,6 +473,10 @@ class SuperblockClientTest {
          'reason': {'kind': 'CUTOVER', 'summary': 'It was late.'}}
         """
             .formatted(XT, XT, status, status.hasEnded()));
+  }
+
+  private static HttpHandler accepted(XtId xt) {
+    return whole(202, JSON, "{'xtId': '%s', 'status': 'QUEUED'}".formatted(xt));
   }
 
   private static HttpHandler overloaded(String retryAfter) {

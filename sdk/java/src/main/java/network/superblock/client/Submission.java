@@ -1,0 +1,95 @@
+package network.superblock.client;
+
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLHandshakeException;
+import network.superblock.protocol.XtId;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedRuntimeException;
+
+/**
+ * Posts one signed xT or order, which is idempotent. Once a request may have had an effect, it is
+ * repeated until the server accepts or finally refuses it, because a caller that saw an error would
+ * sign again.
+ */
+final class Submission {
+
+  /** The statuses with which a server refuses a request after it has looked for an earlier copy. */
+  private static final Set<Integer> FINAL_STATUSES = Set.of(400, 409, 413, 422);
+
+  /** The problems with a 5xx status that say that the request had no effect. */
+  private static final Set<String> WITHOUT_EFFECT =
+      Set.of("overloaded", "queue-full", "admission-paused", "rollup-unavailable");
+
+  private final Supplier<XtId> request;
+  private final Retries retries;
+  private final Duration overloadLimit;
+
+  /**
+   * Prepares the submission.
+   *
+   * @param overloadLimit how long to retry while every request was rejected because of load
+   */
+  Submission(Supplier<XtId> request, Retries retries, Duration overloadLimit) {
+    this.request = request;
+    this.retries = retries;
+    this.overloadLimit = overloadLimit;
+  }
+
+  /**
+   * Posts the request, and returns the ID of its xT.
+   *
+   * @param xt the ID for exceptions to carry; null for an order that has no xT yet
+   * @param wasPosted whether the server may have the xT or the order already
+   */
+  XtId post(@Nullable XtId xt, boolean wasPosted) {
+    var isInDoubt = wasPosted;
+    while (true) {
+      try {
+        return request.get();
+      } catch (ApiException failure) {
+        isInDoubt = !hadNoEffect(failure) || (isInDoubt && !isFinal(failure));
+        var asked = failure instanceof ApiException.Refused it ? it.retryAfter() : Duration.ZERO;
+        if (!(isInDoubt || mayOutwait(failure)) || !retries.pause(asked)) {
+          throw isInDoubt ? timedOut(xt, failure.getMessage()) : failure.about(xt);
+        }
+      } catch (RuntimeException failure) {
+        // Reactor wraps the InterruptedException of a request that is in flight.
+        throw Thread.currentThread().isInterrupted() ? timedOut(xt, "interrupted") : failure;
+      }
+    }
+  }
+
+  private boolean mayOutwait(ApiException failure) {
+    return failure instanceof ApiException.Refused refusal
+        && refusal.isForLoad()
+        && retries.elapsed().plus(refusal.retryAfter()).compareTo(overloadLimit) < 0;
+  }
+
+  private XtException timedOut(@Nullable XtId xt, @Nullable String why) {
+    return new XtException.TimedOut(xt, retries.elapsed(), "it may have been accepted. " + why);
+  }
+
+  private static boolean hadNoEffect(ApiException failure) {
+    return switch (failure) {
+      case ApiException.Refused refusal -> {
+        var status = refusal.problem().status();
+        yield (status < 500 && status != 408) || WITHOUT_EFFECT.contains(refusal.problem().name());
+      }
+      case ApiException.Unreachable _ ->
+          failure.getCause() instanceof NestedRuntimeException cause
+              && (cause.contains(ConnectException.class)
+                  || cause.contains(UnknownHostException.class)
+                  || cause.contains(SSLHandshakeException.class));
+      case ApiException.BadResponse _ -> false;
+    };
+  }
+
+  private static boolean isFinal(ApiException failure) {
+    return failure instanceof ApiException.Refused refusal
+        && FINAL_STATUSES.contains(refusal.problem().status());
+  }
+}
