@@ -11,5 +11,5 @@ const route = await a.buildRoute({
   calls: ({ token }) => [{ reserve: devnetEtherReserve, token, receiver, minimum: parseEther('0.999') }],
 });
 const xtId = await a.sendXt({ calls: [route.call()] });
-await a.waitForXt({ xtId, until: 'INCLUDED' });
+await a.waitForXt({ xtId });
 console.log(`The receiver has ${formatEther(await b.getBalance({ address: receiver }))} ether on rollup ${B}.`);

@@ -20,7 +20,7 @@ const borrow = await a.buildRoute({
 });
 console.log(`You sign: ${borrow.steps.map((step) => step.functionName).join(', ')}.`);
 const { fee } = await a.quoteOrder(borrow.order(loan));
-await a.waitForOrder({ ...await a.sendOrder({ ...borrow.order(loan), maxFee: fee }), until: 'INCLUDED' });
+await a.waitForOrder(await a.sendOrder({ ...borrow.order(loan), maxFee: fee }));
 
 const wethOnA = await read(a, bridge, 'wrapperOf', B, weth);
 const held = await read(a, { address: wethOnA, abi: erc20Abi }, 'balanceOf', me);
@@ -40,7 +40,7 @@ const repay = await a.buildRoute({
   ],
 });
 const { results: [[returned]] } = await a.quoteXt({ calls: [repay.call(1n)] });
-await a.waitForXt({ xtId: await a.sendXt({ calls: [repay.call(returned)] }), until: 'INCLUDED' });
+await a.waitForXt({ xtId: await a.sendXt({ calls: [repay.call(returned)] }) });
 
 const [, debt, left] = await read(b, morpho, 'position', id, repay.account);
 console.log(`${formatEther(returned)} GOLD came home. The debt is ${debt}, and the collateral is ${left}.`);

@@ -12,7 +12,7 @@ const deposit = await a.buildRoute({
     { to: vault.address, abi: vault.abi, functionName: 'deposit', args: [amount, account], token },
   ],
 });
-await a.waitForXt({ xtId: await a.sendXt({ calls: [deposit.call()] }), until: 'INCLUDED' });
+await a.waitForXt({ xtId: await a.sendXt({ calls: [deposit.call()] }) });
 const shares = await read(b, vault, 'balanceOf', await a.getRemoteAccount());
 console.log(`Your account on rollup ${B} holds ${formatEther(shares)} shares.`);
 const before = await balance();
@@ -25,6 +25,6 @@ const redemption = await a.buildRoute({
 });
 const { result: [redeemed], fee } = await a.quoteOrder(redemption.order(1n));
 const order = await a.sendOrder({ ...redemption.order(redeemed - fee), maxFee: fee });
-await a.waitForOrder({ ...order, until: 'INCLUDED' });
+await a.waitForOrder(order);
 const received = await balance() - before;
 console.log(`${formatEther(redeemed)} GOLD came home, and you got ${formatEther(received)} after the fee.`);

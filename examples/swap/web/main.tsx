@@ -34,9 +34,6 @@ async function swapGold({ route, amount, fee }: Quote, minimum: bigint, show: (o
   const taken = shown(order.signed.order.fee);
   const text = `You swapped ${shown(amount)} GOLD for ${shown(bought)} ETH. The relayer charged ${taken} GOLD.`;
   show({ kind: 'done', text, link: explorerUrl(network, { xtId }) });
-
-  // The balances and the price change with the next blocks.
-  await client.waitForXt({ xtId, until: 'INCLUDED' });
   await queries.invalidateQueries();
 }
 

@@ -1,12 +1,14 @@
 import type { Abi, Address, Client, ContractFunctionName, Hash } from 'viem';
 import { type CommittedXt, type WaitOptions, type WatchXtParameters, waitForXt, watchXt } from './follow.js';
 import type { TimeoutOptions } from './http.js';
+import * as check from './input.js';
 import type { Network } from './network.js';
 import {
   type CommittedOrder, type OrderParameters, type OrderQuote, type SentOrder, type SignedOrder,
   quoteOrder, sendOrder, signOrder, waitForOrder,
 } from './order.js';
 import { type Route, type RouteParameters, buildRoute, getRemoteAccount } from './route.js';
+import { throwPrintable } from './text.js';
 import {
   type PrepareXtParameters, type PreparedXt, type SignedXt, type Signers, type XtQuote, prepareXt, quoteXt, sendXt,
   signXt, simulateXt,
@@ -57,7 +59,8 @@ export type SuperblockActions = {
   simulateXt(parameters: { xt: SignedXt; abi?: Abi }): Promise<Pick<PreparedXt, 'unsafeAlone'> & { xtId: Hash }>;
 
   /**
-   * Submits an xT and returns its id. Given calls, it prepares and signs them first, as `signXt` does.
+   * Submits an xT and returns its id. Given calls, it prepares and signs them first, as `signXt` does. If a response is
+   * lost, it sends the same bytes again until the queue responds. `timeout` and `signal` limit the submission.
    *
    * @returns the xT's id as soon as the queue has it. The xT may still fail, so call `waitForXt`.
    * @example
@@ -66,16 +69,16 @@ export type SuperblockActions = {
    * });
    */
   sendXt<const calls extends readonly unknown[]>(
-    parameters: (PrepareXtParameters<calls> & Signers) | { xt: SignedXt },
+    parameters: ((PrepareXtParameters<calls> & Signers) | { xt: SignedXt }) & TimeoutOptions,
   ): Promise<Hash>;
 
   /**
-   * Waits until an xT reaches the status `until`. Throws `XtFailedError` if the xT fails, and
-   * `WaitTimeoutError` on timeout.
+   * Waits until an xT reaches the status `until`. Throws `XtFailedError` if the xT ends without effect, and
+   * `XtBrokenError` if one of its rollups has lost its leg.
    *
    * @returns the xT with its newest results.
    * @example
-   * const { results } = await client.waitForXt({ xtId, until: 'INCLUDED' });
+   * const { results } = await client.waitForXt({ xtId });
    */
   waitForXt(parameters: { xtId: Hash } & WaitOptions): Promise<CommittedXt>;
 
@@ -150,7 +153,8 @@ export type SuperblockActions = {
   ): Promise<SignedOrder>;
 
   /**
-   * Gives an order to the relayer. Unless it is signed already, the user signs it first.
+   * Gives an order to the relayer. Unless it is signed already, the user signs it first. If a response is lost, it
+   * sends the same order again until the relayer responds.
    *
    * @returns the order and its first xT, for `waitForOrder`.
    * @example
@@ -168,13 +172,14 @@ export type SuperblockActions = {
   ): Promise<SentOrder>;
 
   /**
-   * Resubmits the order until one of its xTs commits, or until the relayer refuses it.
+   * Resubmits the order until one of its xTs reaches the status `until`, or until the relayer refuses it. It needs only
+   * `signed`, so it also resumes after a `WaitTimeoutError`.
    *
    * @returns the xT that has committed, and the app's return data.
    * @example
-   * const { xtId, returned } = await client.waitForOrder({ ...sent, until: 'INCLUDED' });
+   * const { xtId, returned } = await client.waitForOrder(sent);
    */
-  waitForOrder(parameters: SentOrder & WaitOptions): Promise<CommittedOrder>;
+  waitForOrder(parameters: { signed: SignedOrder; xtId?: Hash; abi?: Abi } & WaitOptions): Promise<CommittedOrder>;
 };
 
 /**
@@ -190,19 +195,21 @@ export type SuperblockActions = {
  *   .extend(superblockActions(devnet));
  */
 export function superblockActions(network: Network) {
+  check.address(network.mailbox, 'mailbox');
   return (client: Client): SuperblockActions => ({
-    prepareXt: (parameters) => prepareXt(client, network, parameters),
-    quoteXt: (parameters) => quoteXt(client, network, parameters),
-    signXt: (parameters) => signXt(client, network, parameters),
-    simulateXt: (parameters) => simulateXt(network, parameters),
-    sendXt: (parameters) => sendXt(client, network, parameters),
-    waitForXt: (parameters) => waitForXt(network, parameters),
+    prepareXt: (parameters) => prepareXt(client, network, parameters).catch(throwPrintable),
+    quoteXt: (parameters) => quoteXt(client, network, parameters).catch(throwPrintable),
+    signXt: (parameters) => signXt(client, network, parameters).catch(throwPrintable),
+    simulateXt: (parameters) => simulateXt(network, parameters).catch(throwPrintable),
+    sendXt: (parameters) => sendXt(client, network, parameters).catch(throwPrintable),
+    waitForXt: (parameters) => waitForXt(network, parameters).catch(throwPrintable),
     watchXt: (parameters) => watchXt(network, parameters),
-    getRemoteAccount: () => getRemoteAccount(client, network),
-    buildRoute: (parameters) => buildRoute(client, network, parameters),
-    quoteOrder: (parameters) => quoteOrder(client, network, parameters as OrderParameters) as Promise<never>,
-    signOrder: (parameters) => signOrder(client, network, parameters as OrderParameters),
-    sendOrder: (parameters) => sendOrder(client, network, parameters as OrderParameters),
-    waitForOrder: (parameters) => waitForOrder(network, parameters),
+    getRemoteAccount: () => getRemoteAccount(client, network).catch(throwPrintable),
+    buildRoute: (parameters) => buildRoute(client, network, parameters).catch(throwPrintable),
+    quoteOrder: (parameters) =>
+      quoteOrder(client, network, parameters as OrderParameters).catch(throwPrintable) as Promise<never>,
+    signOrder: (parameters) => signOrder(client, network, parameters as OrderParameters).catch(throwPrintable),
+    sendOrder: (parameters) => sendOrder(client, network, parameters as OrderParameters).catch(throwPrintable),
+    waitForOrder: (parameters) => waitForOrder(network, parameters).catch(throwPrintable),
   });
 }

@@ -6,6 +6,9 @@ import {
   adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, reserveAbi, routerAbi,
 } from './generated.js';
 import type { Schemas } from './openapi.js';
+import type { SignedOrder } from './order.js';
+import { printable } from './text.js';
+import type { SignedXt } from './xt.js';
 
 /** The network's explanation of a failure. See docs/apps/submit.md, "Reasons". */
 export type Reason = Schemas['XtReason'];
@@ -22,9 +25,12 @@ export class XtFailedError extends BaseError {
   /** The innermost call that failed; only if a simulation failed on a network that traces, such as a devnet. */
   readonly failedCall?: Schemas['XtReason.FailedCall'];
   readonly reason?: Reason;
-  /** The failed xT's id. Like `status`, it is absent if the xT failed in a simulation, before it was submitted. */
+  /** The failed xT's ID; absent if the calls failed in a simulation before an xT was signed. */
   readonly xtId?: Hash;
+  /** How the xT ended; absent if it failed in a simulation. */
   readonly status?: XtStatus;
+  /** The order, if the user has signed one. It stays valid until its deadline. */
+  readonly signed?: SignedOrder;
 
   constructor({ reason, xtId, status }: { reason?: Reason; xtId?: Hash; status?: XtStatus }, abi: Abi = []) {
     const decoded = reason?.revertData && decode(reason.revertData, abi);
@@ -36,7 +42,7 @@ export class XtFailedError extends BaseError {
     const why = words && chainIds.length > 0 ? `Rollup ${chainIds[0]} refused${inCall}: ${words}.` : reason?.summary;
     const isUnknown = !decoded && !call?.contract && (reason?.revertData ?? '0x') !== '0x';
     // An expired, cancelled or replaced xT gets a fixed message, because its `reason` describes an earlier attempt.
-    super(ENDINGS.get(status) ?? why ?? 'The xT failed, and the network gave no reason.',
+    super(printable(ENDINGS.get(status) ?? `${why ?? 'The xT failed, and the network gave no reason.'}`),
       documented('XtFailedError', isUnknown ? [UNKNOWN_ERROR] : []));
     this.chainIds = chainIds;
     this.revert = decoded && { errorName: decoded.errorName, args: decoded.args };
@@ -44,6 +50,33 @@ export class XtFailedError extends BaseError {
     this.reason = reason;
     this.xtId = xtId;
     this.status = status;
+  }
+}
+
+/** An xT has committed, but one of its rollups will never execute its leg. The other legs may have taken effect. */
+export class XtBrokenError extends BaseError {
+  readonly xtId: Hash;
+  /** Always `BROKEN`. */
+  readonly status: XtStatus = 'BROKEN';
+  /** Which rollup lost its leg, and why. */
+  readonly reason?: Reason;
+
+  constructor({ xtId, reason }: { xtId: Hash; reason?: Reason }) {
+    const warning = 'The xT is broken, and part of it may have taken effect. Do not send it again.';
+    super(reason?.summary ? `${warning} ${reason.summary}` : warning, documented('XtBrokenError'));
+    this.xtId = xtId;
+    this.reason = reason;
+  }
+}
+
+/** A parameter is missing, unknown or malformed. Nothing was signed or sent. */
+export class InvalidInputError extends BaseError {
+  /** The parameter's path, such as `calls[0].to`. */
+  readonly field: string;
+
+  constructor(field: string, mistake: string) {
+    super(printable(`\`${field}\` ${mistake.replace(/\.$/, '')}.`), documented('InvalidInputError'));
+    this.field = field;
   }
 }
 
@@ -56,6 +89,12 @@ export class RequestFailedError extends BaseError {
   readonly reason?: Reason;
   /** The seconds that the header `Retry-After` asks you to wait. */
   readonly retryAfter?: number;
+  /** The ID of the xT that the request was about, if one was signed. */
+  readonly xtId?: Hash;
+  /** The signed xT that `sendXt` could not submit. */
+  readonly xt?: SignedXt;
+  /** The order, if the user has signed one. It stays valid until its deadline. */
+  readonly signed?: SignedOrder;
 
   constructor(
     words: string,
@@ -71,6 +110,11 @@ export class RequestFailedError extends BaseError {
 
 /** The network or the relayer returned something that the caller did not request or allow. */
 export class BadResponseError extends BaseError {
+  /** The ID of the xT that the response was about, if one was signed. */
+  readonly xtId?: Hash;
+  /** The order, if the user has signed one. It may still run until its deadline. */
+  readonly signed?: SignedOrder;
+
   constructor(words: string) {
     super(words, documented('BadResponseError'));
   }
@@ -101,13 +145,20 @@ export class WalletError extends BaseError {
     'no-receiver' | 'too-few-tokens' | 'no-ether' | 'token-refused' | 'not-approved' | 'signature-refused' | 'timeout';
 
   constructor(problem: WalletError['problem'], words: string, cause?: Error) {
-    super(words, { ...documented('WalletError'), cause });
+    super(printable(words), { ...documented('WalletError'), cause });
     this.problem = problem;
   }
 }
 
-/** The wait timed out. The xT or the order may still commit. */
+/** The app's `timeout` or `signal` ended a call. The xT or the order may still commit, so do not sign another. */
 export class WaitTimeoutError extends BaseError {
+  /** The xT's ID, for `waitForXt`. An order has one only after the relayer has responded. */
+  readonly xtId?: Hash;
+  /** The signed xT, if the network has not confirmed that it has it. Resume with `sendXt({ xt })`. */
+  readonly xt?: SignedXt;
+  /** The signed order. Resume with `waitForOrder({ signed })`. */
+  readonly signed?: SignedOrder;
+
   constructor(cause?: Error) {
     super('The network has not finished in time. What you sent may still commit until its deadline.', {
       ...documented('WaitTimeoutError'),

@@ -1,8 +1,10 @@
 import type { Abi, Hash, Log } from 'viem';
-import { BadResponseError, type Reason, XtFailedError } from './errors.js';
+import { BadResponseError, type Reason, XtBrokenError, XtFailedError } from './errors.js';
 import { BackOff, type TimeoutOptions, events, isTemporary, limited, request } from './http.js';
+import * as check from './input.js';
 import type { Network } from './network.js';
 import type { Schemas } from './openapi.js';
+import { about } from './submit.js';
 
 const PROGRESS = ['COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'] as const satisfies XtStatus[];
 
@@ -52,7 +54,7 @@ export type XtState = {
 export type CommittedXt = XtState & { status: XtProgress; results: LegResult[] };
 
 export type WaitOptions = TimeoutOptions & {
-  /** The status to wait for; `COMMITTED` by default. Balances and receipts show the xT from `INCLUDED` on. */
+  /** The status to wait for; by default `INCLUDED`, from which on balances and receipts show the xT. */
   until?: XtProgress;
   /** The ABI for decoding your contracts' errors. */
   abi?: Abi;
@@ -66,25 +68,36 @@ export type WatchXtParameters = {
   onError: (error: Error) => void;
 };
 
-export function waitForXt(network: Network, parameters: { xtId: Hash } & WaitOptions) {
-  const { xtId, until = 'COMMITTED', abi, ...timeoutOptions } = parameters;
+export function checkWaitOptions({ until, timeout }: WaitOptions) {
+  check.optional(check.rule((status) => PROGRESS.includes(status), `one of ${PROGRESS.join(', ')}`))(until, 'until');
+  check.timeoutFields.timeout(timeout, 'timeout');
+}
+
+export async function waitForXt(network: Network, parameters: { xtId: Hash } & WaitOptions) {
+  const { xtId, until = 'INCLUDED', abi, ...timeoutOptions } = parameters;
+  check.hash(xtId, 'xtId');
+  checkWaitOptions(parameters);
   return limited(timeoutOptions, async (signal): Promise<CommittedXt> => {
     for await (const xt of states(network, xtId, signal)) {
+      if (xt.status === 'BROKEN') throw new XtBrokenError(xt);
       if (hasFailed(xt)) throw new XtFailedError(xt, abi);
       if (xt.results && PROGRESS.indexOf(xt.status as XtProgress) >= PROGRESS.indexOf(until)) return xt as CommittedXt;
     }
     throw new BadResponseError('The xT is final, but the network has no results for it.');
+  }).catch((error) => {
+    throw about(error, { xtId });
   });
 }
 
 export function watchXt(network: Network, { xtId, onChange, onError }: WatchXtParameters): () => void {
   const stop = new AbortController();
   (async () => {
+    check.hash(xtId, 'xtId');
     for await (const xt of states(network, xtId, stop.signal)) {
       stop.signal.throwIfAborted();
       onChange(xt);
     }
-  })().catch((error) => stop.signal.aborted || onError(error));
+  })().catch((error) => stop.signal.aborted || onError(about(error, { xtId }) as Error));
   return () => stop.abort();
 }
 

@@ -2,6 +2,7 @@ import { type Hash, isHash, stringify } from 'viem';
 import { BadResponseError, RequestFailedError, WaitTimeoutError } from './errors.js';
 import { type Network, at } from './network.js';
 import type { Schemas, paths } from './openapi.js';
+import { printable } from './text.js';
 
 /** The size limit of a response or event, in characters. Legitimate ones are far smaller. */
 const MAX_RESPONSE = 4 << 20;
@@ -16,7 +17,10 @@ export type Server = { url: string; apiKey?: string };
 
 /** Options that limit how long an SDK call waits. */
 export type TimeoutOptions = {
-  /** The timeout in milliseconds; by default three minutes, or 15 for a wallet's prompts. */
+  /**
+   * The timeout in milliseconds. By default, a wallet's prompts get 15 minutes, and a call waits without a limit for
+   * what the user has signed.
+   */
   timeout?: number;
   /** Aborts the wait. A submitted xT or order may still commit. */
   signal?: AbortSignal;
@@ -118,7 +122,7 @@ export function isForLoad(error: unknown): boolean {
 
 /** Runs `work` with an abort signal that fires on the caller's timeout or signal. */
 export async function limited<T>(
-  { timeout = 180_000, signal }: TimeoutOptions,
+  { timeout = Infinity, signal }: TimeoutOptions,
   work: (signal: AbortSignal) => Promise<T>,
   late: (cause: Error) => Error = (cause) => new WaitTimeoutError(cause),
 ): Promise<T> {
@@ -205,7 +209,7 @@ function bounded(text: string): string {
 
 function parse(text: string): any {
   try {
-    return JSON.parse(text);
+    return JSON.parse(text, (_, value) => (typeof value === 'string' ? printable(value) : value));
   } catch {
     throw new BadResponseError('The response is not JSON.');
   }

@@ -3,6 +3,7 @@ import {
   http, pad, zeroHash,
 } from 'viem';
 import { deployer, devnetMailbox, etherReserve, gold, initCode } from './generated.js';
+import * as check from './input.js';
 
 /** A Superblock network, as its operator publishes it. */
 export type Network = {
@@ -39,6 +40,7 @@ export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'br
  * const { router, bridge } = getAddresses(devnet);
  */
 export function getAddresses({ mailbox }: Pick<Network, 'mailbox'>): Addresses {
+  check.address(mailbox, 'mailbox');
   const router = created(initCode.router, mailbox);
   const [adapter, orders] = [created(initCode.adapter, router), created(initCode.orders, router)];
   return {

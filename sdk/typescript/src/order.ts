@@ -5,15 +5,15 @@ import {
 } from 'viem';
 import { signTypedData } from 'viem/actions';
 import { allowAccountAccess, allowPermit2 } from './approval.js';
-import { BadResponseError, RequestFailedError, WaitTimeoutError, WalletError, XtFailedError } from './errors.js';
-import { type CommittedXt, type WaitOptions, waitForXt } from './follow.js';
+import { BadResponseError, InvalidInputError, RequestFailedError, WalletError, XtFailedError } from './errors.js';
+import { type CommittedXt, type WaitOptions, checkWaitOptions, waitForXt } from './follow.js';
 import { ordersAbi } from './generated.js';
-import {
-  BackOff, type TimeoutOptions, isForLoad, isTemporary, limited, relayerOf, request, requestOnce, xtIdOf,
-} from './http.js';
+import { BackOff, type TimeoutOptions, limited, relayerOf, request } from './http.js';
+import * as check from './input.js';
 import { type Network, getAddresses, rollupClient, timeOf } from './network.js';
 import type { Approval } from './permit.js';
 import { requireReceivers } from './receiver.js';
+import { about, submit } from './submit.js';
 import { abortable, requireSigner, untilSignatureHolds } from './wallet.js';
 
 /** An order's default lifetime. It is long enough that an OP rollup can still execute the order after an outage. */
@@ -129,6 +129,26 @@ const types = {
   ],
 } as const;
 
+const orderFields = check.fields({
+  address: check.address,
+  ...check.functionFields,
+  abi: check.list,
+  spend: check.optional(check.fields({ token: check.address, amount: check.optional(check.amount) })),
+  feeFromProceeds: check.optional(check.boolean),
+  receive: check.optional(check.fields({
+    chainId: check.chainId, token: check.address, atLeast: check.amount, receiver: check.optional(check.address),
+  })),
+  maxFee: check.optional(check.amount),
+  signatureGas: check.optional(check.count),
+  deadline: check.optional(check.deadline),
+  ...check.timeoutFields,
+});
+
+function checkOrder(parameters: OrderParameters) {
+  orderFields(parameters, '');
+  check.calldataOf(parameters);
+}
+
 /** Returns the contract through which a user's orders call apps on the user's own rollup. */
 export async function executorOf(network: Network, chainId: number, user: Address): Promise<Address> {
   const { result } = await rollupClient(network, chainId).simulateContract({
@@ -138,6 +158,7 @@ export async function executorOf(network: Network, chainId: number, user: Addres
 }
 
 export async function quoteOrder(client: Client, network: Network, parameters: OrderParameters): Promise<OrderQuote> {
+  checkOrder(parameters);
   const { account: { address: user }, chainId, token } = payerOf(client, parameters);
   const { address: app, abi, functionName, receive } = parameters;
   await Promise.all([
@@ -152,7 +173,8 @@ export async function quoteOrder(client: Client, network: Network, parameters: O
   }
 }
 
-export function signOrder(client: Client, network: Network, parameters: OrderParameters & TimeoutOptions) {
+export async function signOrder(client: Client, network: Network, parameters: OrderParameters & TimeoutOptions) {
+  checkOrder(parameters);
   return limited(
     { timeout: parameters.timeout ?? DEFAULT_SECONDS * 1000, signal: parameters.signal },
     (signal) => abortable(() => sign(client, network, parameters, signal), signal),
@@ -178,13 +200,14 @@ async function sign(
     timeOf(network, chainId), requireReceivers(network, payment), requireSigner(rollup, account, permit2),
   ]);
   if (parameters.deadline !== undefined && parameters.deadline < began + MIN_SECONDS) {
-    throw new BaseError(`The deadline must be at least ${MIN_SECONDS} seconds after ${began}, the rollup's time.`);
+    const mistake = `must be at least ${MIN_SECONDS} seconds after ${began}, the rollup's time`;
+    throw new InvalidInputError('deadline', mistake);
   }
   const since = performance.now();
   const { relayer, fee: asked, leastFee } = await askRelayer(client, network, parameters, signal);
   if (leastFee > maxFee) throw refused(`its fee is ${leastFee}, and maxFee allows ${maxFee}`);
   // Pay the quoted fee, but at most `maxFee`. The quote includes a safety margin, so the relayer accepts less.
-  const fee = asked < maxFee ? asked : maxFee;
+  const fee = asked < maxFee ? asked : BigInt(maxFee);
 
   const amount = feeFromProceeds ? forApp : forApp + fee;
   const deadline = () => BigInt(
@@ -230,32 +253,43 @@ export async function sendOrder(
   network: Network,
   parameters: (OrderParameters | { signed: SignedOrder; abi?: Abi }) & TimeoutOptions,
 ): Promise<SentOrder> {
-  const { abi, timeout } = parameters;
+  const { abi, timeout, signal } = parameters;
+  check.timeoutFields.timeout(timeout, 'timeout');
   const began = performance.now();
   const signed = 'signed' in parameters ? parameters.signed : await signOrder(client, network, parameters);
-  let mayBeTaken = false;
-  const xtId = await limited(
-    { ...parameters, timeout: timeout && Math.max(0, Math.ceil(began + timeout - performance.now())) },
-    (signal) => post(network, signed, abi, signal, (error) => { mayBeTaken ||= !isNotTaken(error); }),
-    (last) => (mayBeTaken ? new WaitTimeoutError(last) : last),
-  );
-  return { xtId, signed, abi };
+  const left = timeout && Math.max(0, Math.ceil(began + timeout - performance.now()));
+  try {
+    return { xtId: await submit(relayerOf(network), 'orders', signed, { timeout: left, signal }), signed, abi };
+  } catch (error) {
+    throw about(explained(error, abi), { signed });
+  }
 }
 
-export function waitForOrder(network: Network, parameters: SentOrder & WaitOptions): Promise<CommittedOrder> {
+export async function waitForOrder(
+  network: Network,
+  parameters: { signed: SignedOrder; xtId?: Hash; abi?: Abi } & WaitOptions,
+): Promise<CommittedOrder> {
   const { signed, abi, until } = parameters;
+  let { xtId } = parameters;
+  check.rule((order) => typeof order?.signature === 'string', 'a signed order')(signed, 'signed');
+  checkWaitOptions(parameters);
   const backOff = new BackOff();
-  return limited(parameters, async (signal) => {
-    for (let { xtId } = parameters; ; xtId = await post(network, signed, abi, signal)) {
+  const follow = async (signal: AbortSignal) => {
+    const post = () => submit(relayerOf(network), 'orders', signed, { signal }, true);
+    for (xtId ??= await post(); ; xtId = await post()) {
       try {
-        const xt = await waitForXt(network, { xtId, until, abi, signal, timeout: Infinity });
+        const xt = await waitForXt(network, { xtId, until, abi, signal });
         return { ...xt, returned: await returnedBy(network, signed, xt, signal) };
       } catch (error) {
-        // Never resubmit the order after its xT ends as `BROKEN`, because that xT has already run on some rollups.
-        if (!(error instanceof XtFailedError) || error.status === 'BROKEN') throw error;
+        // The relayer goes on with an order whose xT has failed, or has not reached the queue yet.
+        const isUnknown = error instanceof RequestFailedError && error.problem === 'not-found';
+        if (!(error instanceof XtFailedError) && !isUnknown) throw error;
       }
       await backOff.pause(signal);
     }
+  };
+  return limited(parameters, follow).catch((error) => {
+    throw about(explained(error, abi), { xtId, signed });
   });
 }
 
@@ -277,7 +311,7 @@ function payerOf({ account, chain }: Client, { spend, receive, feeFromProceeds }
   }
   const token = spend?.token ?? proceedsToken;
   if (!token) throw new BaseError('An order pays its fee in a token. Name it as `spend: { token }`.');
-  return { account, chainId: chain.id, token, forApp: spend?.amount ?? 0n, proceedsToken };
+  return { account, chainId: chain.id, token, forApp: BigInt(spend?.amount ?? 0n), proceedsToken };
 }
 
 /** Gets the relayer's quote for an order, or throws if the relayer would reject the order. */
@@ -304,30 +338,6 @@ function explained(error: unknown, abi: Abi | undefined): unknown {
   return wouldFail ? new XtFailedError({ reason: error.reason }, abi) : error;
 }
 
-function isNotTaken(error: unknown): boolean {
-  return isForLoad(error) || (error instanceof RequestFailedError && error.problem === 'rollup-unavailable');
-}
-
-/** Posts an order with retries. This is idempotent: the relayer returns the same xT for the same order. */
-async function post(
-  network: Network,
-  signed: SignedOrder,
-  abi: Abi | undefined,
-  signal: AbortSignal,
-  onFailure?: (error: unknown) => void,
-): Promise<Hash> {
-  const backOff = new BackOff();
-  for (;;) {
-    try {
-      return xtIdOf(await requestOnce(relayerOf(network), 'orders', signed, signal));
-    } catch (error) {
-      onFailure?.(error);
-      if (signal.aborted || !isTemporary(error)) throw explained(error, abi);
-      await backOff.pause(signal, error);
-    }
-  }
-}
-
 /**
  * Reads an order's return data from its `OrderExecuted` event. Throws if the xT has no such event, which means that the
  * relayer reported an unrelated xT.
@@ -342,7 +352,7 @@ async function returnedBy(network: Network, signed: SignedOrder, xt: CommittedXt
   for (const { hash, logs, logsCut } of xt.results.find((leg) => leg.chainId === chainId)?.transactions ?? []) {
     let event = find(logs);
     if (!event && logsCut) {
-      await waitForXt(network, { xtId: xt.xtId, until: 'INCLUDED', signal, timeout: Infinity });
+      await waitForXt(network, { xtId: xt.xtId, signal });
       event = find((await rollupClient(network, chainId).waitForTransactionReceipt({ hash })).logs);
     }
     if (event) return event.args.result;

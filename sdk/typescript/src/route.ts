@@ -1,8 +1,10 @@
 import {
-  type Abi, type Address, BaseError, type Client, type ContractFunctionArgs, type Hex, bytesToBigInt,
-  encodeFunctionData, maxUint256, toHex, zeroAddress,
+  type Abi, type Address, BaseError, type Client, type ContractFunctionArgs, type Hex, bytesToBigInt, maxUint256, toHex,
+  zeroAddress,
 } from 'viem';
+import { InvalidInputError } from './errors.js';
 import { bridgeAbi, reserveAbi } from './generated.js';
+import * as check from './input.js';
 import { type Network, getAddresses, rollupClient } from './network.js';
 import { type OrderParameters, executorOf } from './order.js';
 
@@ -80,12 +82,48 @@ export type Route = {
     { to: Address; abi: typeof bridgeAbi; functionName: 'sendAndCall'; args: BridgeArgs; value: bigint };
 };
 
-export function getRemoteAccount(client: Client, network: Network): Promise<Address> {
+const checkParameters = check.fields({
+  chainId: check.chainId,
+  spend: check.optional(check.fields({ token: check.address, amount: check.amount })),
+  calls: check.rule((calls) => typeof calls === 'function', 'a function that returns the calls'),
+  returnToken: check.optional(check.address),
+  returnHome: check.optional(check.chainId),
+  receiver: check.optional(check.address),
+});
+
+const checkExchange = check.fields({
+  reserve: check.address,
+  token: check.address,
+  amount: check.optional(check.amount),
+  receiver: check.optional(check.address),
+  minimum: check.optional(check.amount),
+});
+
+const checkContractCall = check.fields({
+  to: check.address,
+  data: check.optional(check.hex),
+  ...check.functionFields,
+  token: check.optional(check.address),
+  amount: check.optional(check.amount),
+});
+
+const checkCalls = check.listOf((call, field) => {
+  if (call?.value !== undefined) {
+    throw new InvalidInputError(`${field}.value`, 'has no effect in a route. Set `token: zeroAddress` and `amount`');
+  }
+  (call?.reserve === undefined ? checkContractCall : checkExchange)(call, field);
+});
+
+const checkOrderOptions = check.fields({ feeFromProceeds: check.optional(check.boolean) });
+
+export async function getRemoteAccount(client: Client, network: Network): Promise<Address> {
   const { chainId, user, bridge, rollup } = homeOf(client, network);
   return rollup.readContract({ ...bridge, functionName: 'accountOf', args: [BigInt(chainId), user] });
 }
 
 export async function buildRoute(client: Client, network: Network, parameters: RouteParameters): Promise<Route> {
+  checkParameters(parameters, '');
+  if (parameters.returnHome !== undefined) check.address(parameters.returnToken, 'returnToken');
   const { chainId: own, user, bridge, rollup } = homeOf(client, network);
   const { chainId, spend = { token: zeroAddress, amount: 0n }, returnToken, returnHome = own } = parameters;
   const { receiver = user } = parameters;
@@ -109,9 +147,11 @@ export async function buildRoute(client: Client, network: Network, parameters: R
   ]);
   const placeholder = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32))) | 1n << 255n;
   const given = parameters.calls({ account, token: input.there, amount: placeholder });
-  const encoded = given.map((call) => encode(call, account, placeholder));
+  checkCalls(given, 'calls');
+  const encoded = given.map((call, index) => encode(call, `calls[${index}].`, account, placeholder));
 
   function request(minimum: bigint, to: Address): BridgeArgs {
+    check.amount(minimum, 'minimum');
     // Without a minimum, the xT would commit even if a call pays a wrong address.
     if (output && !(minimum > 0n)) throw new BaseError('A route needs a minimum above zero. For a quote, give 1n.');
     if (!output && minimum !== 0n) throw new BaseError('A route without a `returnToken` has no minimum.');
@@ -130,7 +170,9 @@ export async function buildRoute(client: Client, network: Network, parameters: R
   return {
     account,
     steps: encoded.map(({ step }) => step),
-    order: (minimum = 0n, { feeFromProceeds = !parameters.spend } = {}) => {
+    order: (minimum = 0n, options = {}) => {
+      checkOrderOptions(options, 'options');
+      const { feeFromProceeds = !parameters.spend } = options;
       if (parameters.spend?.token === zeroAddress) throw new BaseError('An order cannot spend ether. Send an xT.');
       return {
         ...sendAndCall,
@@ -151,18 +193,17 @@ export async function buildRoute(client: Client, network: Network, parameters: R
 }
 
 /** Converts a call to the bridge's form, in which an offset names the place of the offered amount. */
-function encode(given: RouteCall, account: Address, placeholder: bigint) {
+function encode(given: RouteCall, prefix: string, account: Address, placeholder: bigint) {
   const own: Partial<RouteStep> & { to: Address; abi?: Abi | readonly unknown[] } = 'reserve' in given
     ? {
       to: given.reserve, abi: reserveAbi, functionName: 'exchange',
       args: [given.token, placeholder, given.minimum ?? 0n, given.receiver ?? account],
     }
     : given;
-  const { to, abi, functionName, args } = own;
+  const { to, functionName, args } = own;
   const { token } = given;
   const amount = given.amount === placeholder ? undefined : given.amount;
-  const [before, ...after] = (own.data ?? encodeFunctionData({ abi: abi!, functionName, args }))
-    .toLowerCase().split(toHex(placeholder).slice(2));
+  const [before, ...after] = check.calldataOf(own, prefix).toLowerCase().split(toHex(placeholder).slice(2));
   if (after.length > 1) throw new BaseError(`The call of ${to} uses the offered amount more than once.`);
   if (!token && (after.length > 0 || given.amount !== undefined)) {
     throw new BaseError(`The call of ${to} has an amount, but names no \`token\`.`);

@@ -4,11 +4,13 @@ import {
   formatEther, getAddress, isAddressEqual, parseEther, size, slice,
 } from 'viem';
 import { type Binding, type XtTransaction, bindingHash, bound } from './binding.js';
-import { BadResponseError, UnsafeAloneError, XtFailedError } from './errors.js';
+import { BadResponseError, InvalidInputError, UnsafeAloneError, XtFailedError } from './errors.js';
 import { ordersAbi, routerAbi } from './generated.js';
-import { request, xtIdOf } from './http.js';
+import { type TimeoutOptions, request, xtIdOf } from './http.js';
+import * as check from './input.js';
 import { type Network, getAddresses, rollupClient, timeOf } from './network.js';
 import type { Schemas } from './openapi.js';
+import { about, idOf, submit } from './submit.js';
 
 const MAX_ADDED_LEGS = 8;
 const MAX_VIEWS = 8;
@@ -59,7 +61,7 @@ export type PreparedXt = {
   binding: Binding;
   /**
    * The transactions that do not use the mailbox, so anyone could execute them without the rest of the xT. They are
-   * unsafe for payments.
+   * unsafe for payments. An `approve` of the bridge or of Permit2 is harmless, and is not listed.
    */
   unsafeAlone: Schemas['TransactionPosition'][];
   /** Each transaction's simulated result at its rollup's latest block, in order. The SDK does not verify it. */
@@ -89,13 +91,53 @@ export type Signers = {
 type OwnCall = CallOptions & { chainId: number; from: Address; to?: Address; data: Hex; value: bigint };
 type PreparedLeg = Schemas['PreparedXt.PreparedLeg'];
 
+const callFields = check.fields({
+  to: check.optional(check.address),
+  // A call may be spread from viem's `{ address, abi }`.
+  address: check.optional(check.address),
+  value: check.optional(check.amount),
+  data: check.optional(check.hex),
+  dataSuffix: check.optional(check.hex),
+  ...check.functionFields,
+  chainId: check.optional(check.chainId),
+  from: check.optional(check.address),
+  gas: check.optional(check.amount),
+  nonce: check.optional(check.count),
+  maxPriorityFeePerGas: check.optional(check.amount),
+});
+
+const checkCall: check.Check = (call, field) => {
+  callFields(call, field);
+  // A transaction without a recipient creates a contract, which keeps the transaction's ether.
+  const createsContract = !('to' in call) && (call.data ?? '0x') !== '0x';
+  if (call.address !== undefined && call.address.toLowerCase() !== call.to?.toLowerCase()) {
+    throw new InvalidInputError(`${field}.address`, 'has no effect. Name the recipient as `to`');
+  }
+  if (!createsContract) check.address(call.to, `${field}.to`);
+};
+
+const checkParameters = check.fields({
+  calls: check.listOf(checkCall),
+  deadline: check.optional(check.deadline),
+  maxFee: check.optional(check.amount),
+  abi: check.optional(check.list),
+  accounts: check.optional(check.list),
+  allowUnsafeAlone: check.optional(check.boolean),
+  ...check.timeoutFields,
+});
+
+const checkSignedXt = check.fields({
+  transactions: check.listOf(check.fields({ chainId: check.chainId, rawTransactions: check.listOf(check.hex) })),
+});
+
 export async function prepareXt<calls extends readonly unknown[]>(
   client: Client,
   network: Network,
   parameters: PrepareXtParameters<calls>,
 ): Promise<PreparedXt> {
+  checkParameters(parameters, '');
   const given = parameters.calls as readonly any[];
-  const legs = byChain(given.map((call) => ownCall(client, call)));
+  const legs = byChain(given.map((call, index) => ownCall(client, call, index)));
   if (legs.length === 0) throw new BaseError('An xT needs a call.');
   const serveFrom = client.account?.address ?? legs[0][0].from;
   const response = await request(network, 'xts/prepare', {
@@ -143,7 +185,7 @@ export async function quoteXt<calls extends readonly unknown[]>(
   const prepared = await prepareXt(client, network, parameters);
   const baseFees = new Map(await Promise.all(byChain(prepared.transactions).map(async ([{ chainId }]) =>
     [chainId, (await rollupClient(network, chainId).getBlock()).baseFeePerGas ?? 0n] as const)));
-  const calls = (parameters.calls as readonly any[]).map((call) => ({ ...call, ...ownCall(client, call) }));
+  const calls = (parameters.calls as readonly any[]).map((call, i) => ({ ...call, ...ownCall(client, call, i) }));
   const legAfterLeg = byChain(prepared.transactions).flatMap((leg) => {
     const own = calls.filter(({ chainId }) => chainId === leg[0].chainId);
     return [...leg.slice(0, leg.length - own.length), ...own];
@@ -188,28 +230,40 @@ export async function signXt(
 }
 
 export async function simulateXt(network: Network, { xt, abi }: { xt: SignedXt; abi?: Abi }) {
-  const response = await request(network, 'xts/simulate', xt);
-  if (response?.wouldCommit !== true) throw new XtFailedError({ reason: response?.reason }, abi);
-  return { xtId: xtIdOf(response), unsafeAlone: response.unsafeAlone ?? [] };
+  checkSignedXt(xt, 'xt');
+  try {
+    const response = await request(network, 'xts/simulate', xt);
+    if (response?.wouldCommit !== true) throw new XtFailedError({ reason: response?.reason }, abi);
+    return { xtId: xtIdOf(response), unsafeAlone: response.unsafeAlone ?? [] };
+  } catch (error) {
+    throw about(error, { xtId: idOf(xt) });
+  }
 }
 
 export async function sendXt<calls extends readonly unknown[]>(
   client: Client,
   network: Network,
-  parameters: { xt: SignedXt } | (PrepareXtParameters<calls> & Signers),
+  parameters: ({ xt: SignedXt } | (PrepareXtParameters<calls> & Signers)) & TimeoutOptions,
 ): Promise<Hash> {
+  if ('xt' in parameters && 'calls' in parameters) throw new InvalidInputError('calls', 'cannot be set with `xt`');
+  check.timeoutFields.timeout(parameters.timeout, 'timeout');
   const xt = 'xt' in parameters
     ? parameters.xt
     : await signXt(client, network, { ...parameters, prepared: await prepareXt(client, network, parameters) });
-  return xtIdOf(await request(network, 'xts', xt));
+  checkSignedXt(xt, 'xt');
+  return submit(network, 'xts', xt, parameters).catch((error) => {
+    throw about(error, { xtId: idOf(xt), xt });
+  });
 }
 
-function ownCall(client: Client, call: any): OwnCall {
+function ownCall(client: Client, call: any, index: number): OwnCall {
   const { chainId = client.chain?.id, from = client.account?.address, to, value = 0n } = call;
   if (!chainId || !from) throw new BaseError('A call needs a chainId and a sender, from itself or from the client.');
-  const data = (call.abi ? encodeFunctionData(call) : (call.data ?? '0x')) + (call.dataSuffix?.slice(2) ?? '');
+  const data = check.calldataOf(call, `calls[${index}].`) + (call.dataSuffix?.slice(2) ?? '');
   const { gas, nonce, maxPriorityFeePerGas } = call;
-  return { chainId, from, to, data: data as Hex, value, gas, nonce, maxPriorityFeePerGas };
+  return {
+    chainId, from, to, data: data as Hex, value: BigInt(value), gas: gas && BigInt(gas), nonce, maxPriorityFeePerGas,
+  };
 }
 
 function asJson({ from, to, data, value, nonce, gas, maxPriorityFeePerGas: tip }: OwnCall) {

@@ -12,11 +12,11 @@ const report = (...timeline) => ({ status: timeline.at(-1).status, timeline });
 const following = (t, reports, streams) =>
   start(t, { [`xts/${xtId}`]: inSequence(...reports), [`xts/${xtId}/events`]: inSequence(...streams) });
 
-test('waitForXt returns at the commit, or at the status that it is given', async (t) => {
+test('waitForXt returns when the xT is included, or at the status that it is given', async (t) => {
   const { client } = await following(t, [report(queued)], [stream([queued, committed, corrected, event(4, 'INCLUDED')])]);
-  const early = await client.waitForXt({ xtId });
+  const early = await client.waitForXt({ xtId, until: 'COMMITTED' });
   assert.deepEqual([early.status, early.results, early.corrected], ['COMMITTED', results(1), false]);
-  const late = await client.waitForXt({ xtId, until: 'INCLUDED' });
+  const late = await client.waitForXt({ xtId });
   assert.deepEqual([late.status, late.results, late.corrected], ['INCLUDED', results(2), true]);
 });
 
@@ -24,14 +24,14 @@ test('a stream that stalls is opened again', async (t) => {
   const real = setTimeout;
   t.mock.method(globalThis, 'setTimeout', (then, millis, ...rest) => real(then, millis === 25_000 ? 50 : millis, ...rest));
   const { client } = await following(t, [report(queued), report(queued, committed)], [stream([queued])]);
-  assert.equal((await client.waitForXt({ xtId, timeout: 20_000 })).status, 'COMMITTED');
+  assert.equal((await client.waitForXt({ xtId, until: 'COMMITTED', timeout: 20_000 })).status, 'COMMITTED');
 });
 
 test('the logs of a result are pending logs for viem', async (t) => {
   const log = { address: `0x${'11'.repeat(20)}`, topics: [], data: '0x' };
   const withLog = event(2, 'COMMITTED', { results: [{ chainId: A, transactions: [{ logs: [log] }] }] });
   const { client } = await following(t, [report(queued, withLog)], []);
-  const [leg] = (await client.waitForXt({ xtId })).results;
+  const [leg] = (await client.waitForXt({ xtId, until: 'COMMITTED' })).results;
   assert.deepEqual(leg.transactions[0].logs, [{
     ...log,
     blockHash: null, blockNumber: null, transactionHash: null, transactionIndex: null, logIndex: null, removed: false,
@@ -40,19 +40,19 @@ test('the logs of a result are pending logs for viem', async (t) => {
 
 test('a commit without results waits for the correction that brings them', async (t) => {
   const { client } = await following(t, [report(queued)], [stream([event(2, 'COMMITTED'), corrected])]);
-  assert.deepEqual((await client.waitForXt({ xtId })).results, results(2));
+  assert.deepEqual((await client.waitForXt({ xtId, until: 'COMMITTED' })).results, results(2));
 });
 
 test('a late caller hears that the xT has broken, and not that it has committed', async (t) => {
   const broken = event(3, 'BROKEN', { reason: { summary: 'Chain 77777 cannot restore it.' } });
   const { client } = await following(t, [report(queued, committed, broken)], [stream([queued, committed, broken])]);
-  await assert.rejects(client.waitForXt({ xtId }), { status: 'BROKEN', shortMessage: broken.reason.summary });
+  await assert.rejects(client.waitForXt({ xtId }), { name: 'XtBrokenError', shortMessage: /77777 cannot restore it/ });
 });
 
 test('an xT that is being cancelled may still commit, so the wait goes on', async (t) => {
   const ends = [event(3, 'COMMITTED', { results: results(1) }), event(3, 'CANCELLED')];
   const { client } = await following(t, [report(queued, event(2, 'CANCELLING'))], ends.map((end) => stream([end])));
-  assert.equal((await client.waitForXt({ xtId })).status, 'COMMITTED');
+  assert.equal((await client.waitForXt({ xtId, until: 'COMMITTED' })).status, 'COMMITTED');
   await assert.rejects(client.waitForXt({ xtId }), { status: 'CANCELLED' });
 });
 

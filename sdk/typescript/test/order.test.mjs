@@ -5,7 +5,7 @@ import {
 } from 'viem';
 import { ordersAbi } from '../dist/index.js';
 import {
-  A, B, abi, account, addresses, app, id, inSequence, overloaded, problem, seatTaken, start,
+  A, B, abi, account, addresses, app, id, inSequence, overloaded, problem, seatTaken, start, stream,
 } from './network.mjs';
 
 const token = `0x${'70'.repeat(20)}`;
@@ -161,9 +161,17 @@ test("after an abort the relayer's refusal is decoded with the app's ABI", async
   await assert.rejects(client.waitForOrder(await client.sendOrder(parameters)), /88888 refused: seat taken/);
 });
 
+test('an order is followed past its commit, until it is included', async (t) => {
+  const { client, routes } = await relaying(t, allowed);
+  const order = await client.sendOrder(parameters);
+  routes[`xts/${id(1)}`] = () => ({ ...included([executed(order.signed.permit.nonce)])(), status: 'COMMITTED' });
+  routes[`xts/${id(1)}/events`] = () => stream([{ id: 1, status: 'INCLUDED' }]);
+  assert.equal((await client.waitForOrder(order)).status, 'INCLUDED');
+});
+
 test('a broken order is not sent again', async (t) => {
   const { client, sentTo } = await relaying(t, allowed, { [`xts/${id(1)}`]: () => ({ status: 'BROKEN' }) });
-  await assert.rejects(client.waitForOrder(await client.sendOrder(parameters)), { status: 'BROKEN' });
+  await assert.rejects(client.waitForOrder(await client.sendOrder(parameters)), { name: 'XtBrokenError' });
   assert.equal(sentTo('orders').length, 1);
 });
 
