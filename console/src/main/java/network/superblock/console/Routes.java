@@ -7,6 +7,7 @@ import java.util.List;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.network.NetworkReport.Kind;
 import network.superblock.service.http.ProblemType;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cloud.gateway.filter.GatewayFilter;
 import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
 import org.springframework.cloud.gateway.route.RouteLocator;
@@ -39,6 +40,16 @@ class Routes {
       HttpClient client) {
     // Spring Cloud Gateway calls this to rebuild its routes whenever a rollup joins or leaves.
     return () -> routesTo(upstreams.routed(), builder.routes(), properties, client).getRoutes();
+  }
+
+  /**
+   * Fills Spring Cloud Gateway's route cache before the server accepts requests. A request that
+   * found the cache empty would fill it without a lock, and could overwrite a concurrent refresh
+   * with routes that lack a rollup.
+   */
+  @Bean
+  SmartInitializingSingleton loadRoutes(RouteLocator cachedRoutes) {
+    return () -> cachedRoutes.getRoutes().blockLast();
   }
 
   private static RouteLocator routesTo(

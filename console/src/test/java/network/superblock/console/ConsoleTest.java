@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.api.ApiLimits;
 import network.superblock.service.lifecycle.ServiceApplication;
@@ -39,6 +40,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.cloud.gateway.config.HttpClientProperties;
+import org.springframework.cloud.gateway.event.RefreshRoutesResultEvent;
+import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpMethod;
@@ -55,6 +58,7 @@ import org.springframework.web.reactive.socket.WebSocketSession;
 import org.springframework.web.server.WebFilter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.client.HttpClientResponse;
 import reactor.netty.http.client.WebsocketClientSpec;
@@ -262,17 +266,7 @@ class ConsoleTest {
   @Test
   void servesEachRollupWhileTheRegistryHasItActive() {
     var settings = new TreeMap<>(SETTINGS);
-    try (var other =
-        ServiceApplication.start(
-            Guarded.class,
-            "open",
-            Map.of(
-                "server.port",
-                0,
-                "server.shutdown",
-                "immediate",
-                "superblock.security.profile",
-                "devnet"))) {
+    try (var other = startOpenService()) {
       settings.put("console.slot-service", address(other));
       try (var console =
           ServiceApplication.start(ConsoleApplication.class, ConsoleApplication.NAME, settings)) {
@@ -302,6 +296,59 @@ class ConsoleTest {
             .until(() -> http.send("POST", "/rpc/901").status() == 404);
       }
     }
+  }
+
+  @Test
+  void theFirstRequestDoesNotUndoAConcurrentChangeOfTheRegistry() {
+    var held = new CompletableFuture<Boolean>();
+    var refreshed = new CompletableFuture<Boolean>();
+    // If a request makes the gateway look up its routes, this delays the result past the refresh.
+    RouteLocator slow =
+        () -> {
+          if (!Schedulers.isInNonBlockingThread()) {
+            return Flux.empty();
+          }
+          held.complete(true);
+          return Mono.fromFuture(refreshed).thenMany(Flux.empty());
+        };
+    registry = List.of();
+    try (var other = startOpenService()) {
+      var settings = new TreeMap<>(SETTINGS);
+      settings.put("console.slot-service", address(other));
+      try (var console =
+          ServiceApplication.start(
+              ConsoleApplication.class,
+              ConsoleApplication.NAME,
+              settings,
+              beans -> beans.registerBean("slowRoutes", RouteLocator.class, () -> slow))) {
+        console.addApplicationListener(event -> {
+          if (event instanceof RefreshRoutesResultEvent) {
+            refreshed.complete(true);
+          }
+        });
+        var http = new RawHttp(URI.create(address(console)));
+        var first = CompletableFuture.supplyAsync(() -> http.send("POST", "/rpc/901"));
+        CompletableFuture.anyOf(held, first).join();
+
+        registry = List.of(Map.of("chainId", 901, "active", true, "endpoint", address(other)));
+        CompletableFuture.allOf(refreshed, first).join();
+
+        assertThat(http.send("POST", "/rpc/901").status()).isEqualTo(200);
+      }
+    }
+  }
+
+  private static ConfigurableApplicationContext startOpenService() {
+    return ServiceApplication.start(
+        Guarded.class,
+        "open",
+        Map.of(
+            "server.port",
+            0,
+            "server.shutdown",
+            "immediate",
+            "superblock.security.profile",
+            "devnet"));
   }
 
   @Test
