@@ -157,7 +157,7 @@ class SequencerServiceConfiguration {
 
   @Bean
   DataDirectory dataDirectory(SequencerProperties sequencer) {
-    return new DataDirectory(sequencer.dataDir());
+    return DataDirectory.open(sequencer.dataDir());
   }
 
   /**

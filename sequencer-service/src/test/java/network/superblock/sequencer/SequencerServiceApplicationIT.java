@@ -2,12 +2,17 @@ package network.superblock.sequencer;
 
 import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.boot.test.context.SpringBootTest.WebEnvironment.RANDOM_PORT;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.ServiceBuilder;
 import network.superblock.testkit.TestNetwork;
@@ -15,6 +20,7 @@ import network.superblock.testkit.TestNetworkLoader;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.webtestclient.autoconfigure.AutoConfigureWebTestClient;
@@ -42,6 +48,18 @@ class SequencerServiceApplicationIT {
     protected ServiceBuilder service() {
       return RunningSequencer.prepare(NETWORK, ROLLUP);
     }
+  }
+
+  @Test
+  void refusesADataDirectoryInANewerFormatAndLeavesItAlone(@TempDir Path folder)
+      throws IOException {
+    Files.writeString(folder.resolve("format"), "99 9.1.0\n");
+    var sequencer = RunningSequencer.prepare(NETWORK, ROLLUP).set(DataDirectory.SETTING, folder);
+
+    assertThatThrownBy(() -> sequencer.start().close())
+        .rootCause()
+        .hasMessageContaining(folder + " was written by Superblock 9.1.0 in format version 99");
+    assertThat(folder.toFile().list()).containsExactly("format");
   }
 
   @Test

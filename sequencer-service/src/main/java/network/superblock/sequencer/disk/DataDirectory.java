@@ -11,16 +11,42 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
+import network.superblock.protocol.StoredFormat;
 
 /** The folder of {@code superblock.sequencer.data-dir}. */
 public record DataDirectory(Path path) {
 
   public static final String SETTING = "superblock.sequencer.data-dir";
 
+  private static final String FORMAT = "format";
   private static final int LONGEST = 64 << 10;
 
   /** A suffix for temporary files, unique because two sequencers may share a data directory. */
   private static final String TEMP_SUFFIX = ".draft-" + UUID.randomUUID();
+
+  /**
+   * Opens a data directory without changing it. Its file {@code format} holds its {@link
+   * StoredFormat}, and is absent in format version 1.
+   *
+   * @throws IllegalArgumentException if this release cannot read the directory's format
+   */
+  public static DataDirectory open(Path path) {
+    var directory = new DataDirectory(path);
+    var refusal = directory.format().flatMap(format -> format.refusal(path.toString()));
+    if (refusal.isPresent()) {
+      throw new IllegalArgumentException(SETTING + ": " + refusal.get());
+    }
+    return directory;
+  }
+
+  private Optional<StoredFormat> format() {
+    try {
+      return read(FORMAT).map(String::strip).map(StoredFormat::parse);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "%s: cannot read %s: %s".formatted(SETTING, path.resolve(FORMAT), e.getMessage()), e);
+    }
+  }
 
   /** Reads the first 64 KiB of a file; empty if there is no such file. */
   public Optional<String> read(String name) throws IOException {

@@ -50,7 +50,7 @@ final class EngineProxyInitializer
             .bind("server.address", String.class)
             .map(host -> new InetSocketAddress(host, settings.port()))
             .orElseGet(() -> new InetSocketAddress(settings.port()));
-    var data = new DataDirectory(required(binder, "data-dir", Path.class));
+    var data = DataDirectory.open(required(binder, "data-dir", Path.class));
     try {
       var proxy =
           new EngineProxy(address, engine, token, data, coordinator(binder), settings.maxRestore());

@@ -12,6 +12,8 @@ public enum EnvelopeHeader {
   SIGNATURE("sbcp-signature"),
   /** The Kafka header with the sender's leadership term in decimal, or 0 if it has none. */
   TERM("sbcp-term"),
+  /** The Kafka header with the record's format version and release; absent in format version 1. */
+  FORMAT("sbcp-format"),
   /** W3C trace context; not signed. */
   TRACE_PARENT("traceparent"),
   /** On a dead-letter topic: why the record was refused. */

@@ -46,17 +46,32 @@ public final class EnvelopeVerifier {
     } catch (IllegalArgumentException e) {
       return new Refused(Fault.BAD_HEADER, String.valueOf(e.getMessage()));
     }
+    var newer = envelope.formatRefusal();
+    if (newer.isPresent()) {
+      return checkRole(received, envelope.sender())
+          .or(() -> checkSigner(received, envelope))
+          .orElseGet(() -> new Refused(Fault.NEWER_FORMAT, newer.get()));
+    }
     var refusal = checkEnvelope(received, envelope);
     return refusal.isPresent() ? refusal.get() : open(received, envelope);
   }
 
   private Optional<Refused> checkEnvelope(SignedRecord received, ParsedEnvelope envelope) {
     var topic = received.topic();
-    var notAllowed =
-        SenderAuthorization.checkTopic(topic, envelope.term(), envelope.sender(), envelope.type());
-    if (notAllowed.isPresent()) {
-      return notAllowed;
-    }
+    return SenderAuthorization.checkTopic(
+            topic, envelope.term(), envelope.sender(), envelope.type())
+        .or(() -> checkSigner(received, envelope));
+  }
+
+  private static Optional<Refused> checkRole(SignedRecord received, Sender sender) {
+    var topic = received.topic();
+    return topic.writers().contains(sender.role())
+        ? Optional.empty()
+        : Optional.of(
+            new Refused(Fault.NOT_ALLOWED_HERE, sender + " may not write to " + topic.topicName()));
+  }
+
+  private Optional<Refused> checkSigner(SignedRecord received, ParsedEnvelope envelope) {
     if (!keys.keysOf(envelope.sender()).contains(envelope.keyId())) {
       var detail = envelope.keyId() + " is not a key of " + envelope.sender();
       return Optional.of(new Refused(Fault.UNKNOWN_KEY, detail));
@@ -72,10 +87,11 @@ public final class EnvelopeVerifier {
             network,
             received.topic(),
             received.key(),
-            envelope.type(),
+            envelope.typeName(),
             envelope.sender(),
             envelope.term(),
-            received.value());
+            received.value(),
+            envelope.format());
     var digest = content.digest();
     return isSigned(envelope, digest)
         // Also accept a signature over the digest's hash, because remote signers hash their input

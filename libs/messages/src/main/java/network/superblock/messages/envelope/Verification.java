@@ -29,6 +29,10 @@ public sealed interface Verification {
     UNKNOWN_KEY,
     /** The Kafka record's signature is not valid for the signing key named in its headers. */
     BAD_SIGNATURE,
+    /**
+     * The record is authentic, but a later release wrote it in a format that this one cannot read.
+     */
+    NEWER_FORMAT,
     /** The record's value is not a valid protocol message. */
     MALFORMED,
     /** The sender or message type in a Kafka record's value differs from that in its headers. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Optional;
+import java.util.Set;
 import network.superblock.ethereum.Bytes;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.EnvelopeHeader;
@@ -25,6 +26,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Verifies and decodes records. A refused record becomes a dead letter. */
 final class RecordDecoder {
+
+  /**
+   * The topics whose records determine the network's state, and that only the publisher writes. A
+   * reader that skipped one of their records would diverge from the others.
+   */
+  private static final Set<Topic> NEVER_SKIPPED =
+      Set.of(Topic.SLOT, Topic.BLOCK_VERDICT, Topic.SUPERBLOCK);
+
+  /** A later release wrote a record that this release can neither read nor skip. */
+  static final class NewerFormatException extends RuntimeException {
+    NewerFormatException(ConsumerRecord<?, ?> record, String reason) {
+      super(
+          "%s-%d, offset %d: %s"
+              .formatted(record.topic(), record.partition(), record.offset(), reason));
+    }
+  }
 
   private final NetworkId network;
   private final KeyRing ring;
@@ -49,6 +66,7 @@ final class RecordDecoder {
    * Verifies and decodes a Kafka record. Returns empty if the record is invalid.
    *
    * @throws UnavailableException if a record of the slot topic cannot be verified without L1
+   * @throws NewerFormatException if the reader must not pass the record
    */
   Optional<ReceivedRecord> decode(ConsumerRecord<byte[], byte[]> record, SenderKeys keys) {
     var topic = Topic.named(record.topic()).orElseThrow();
@@ -63,11 +81,24 @@ final class RecordDecoder {
             new ReceivedRecord(
                 topic, record.partition(), record.offset(), time, sender, valid.term(), message));
       }
+      case Refused refused when mustNotSkip(topic, record, refused) ->
+          throw new NewerFormatException(record, refused.detail());
       case Refused refused -> {
         deadLetters.put(topic, record, refused);
         yield Optional.empty();
       }
     };
+  }
+
+  /**
+   * Returns whether a refused record has a newer format and matters to every reader. Its key must
+   * still be registered, so that revoking a stolen key unblocks the readers.
+   */
+  private boolean mustNotSkip(Topic topic, ConsumerRecord<byte[], byte[]> record, Refused refused) {
+    return refused.reason() == Verification.Fault.NEWER_FORMAT
+        && NEVER_SKIPPED.contains(topic)
+        && verify(topic, record, new EnvelopeVerifier(network, ring.since(Long.MAX_VALUE)))
+            .equals(refused);
   }
 
   static Optional<String> header(ConsumerRecord<?, ?> record, EnvelopeHeader name) {

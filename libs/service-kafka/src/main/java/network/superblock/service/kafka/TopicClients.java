@@ -220,12 +220,27 @@ public final class TopicClients {
     var consumers = new QuickClosingConsumers(consumer);
     consumers.addListener(new MicrometerConsumerListener<>(meters));
     var name = settings.clientId(purpose);
-    var noting =
-        decode.andThen(received -> {
-          broker.noteRecordRead();
-          return received;
-        });
-    return new TopicReader(name, range, consumers, noting, receiver, serviceStop).start();
+    return new TopicReader(
+            name, range, consumers, record -> decodeWith(decode, record), receiver, serviceStop)
+        .start();
+  }
+
+  /**
+   * Decodes a record. A newer format stops a publisher service. A sequencer waits instead, as in an
+   * outage of the publisher, because no record may stop its rollup.
+   */
+  private Optional<ReceivedRecord> decodeWith(
+      Function<ConsumerRecord<byte[], byte[]>, Optional<ReceivedRecord>> decode,
+      ConsumerRecord<byte[], byte[]> record) {
+    try {
+      var received = decode.apply(record);
+      broker.noteRecordRead();
+      return received;
+    } catch (RecordDecoder.NewerFormatException e) {
+      throw signer.sender() instanceof Sender.Sequencer
+          ? new UnavailableException("a record cannot be read", e)
+          : e;
+    }
   }
 
   /**

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.List;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
@@ -27,8 +28,22 @@ public record Impostor(String network, Sender sender, SigningKey key) {
     var type = MessageType.of(message).wireName();
     var recordKey = RecordKey.of(message).toArray();
     var value = MessageCodec.encode(sender, message).toArray();
-    var digest =
-        digest(
+    return sign(topic, recordKey, type, value, List.of());
+  }
+
+  /** A record of a type that only Superblock 9.1.0 knows, in format version 99. */
+  ProducerRecord<byte[], byte[]> signNewer(Topic topic) {
+    var format = "99 9.1.0";
+    var record =
+        sign(topic, new byte[] {1}, "invented", new byte[] {-1}, List.of(format.getBytes(UTF_8)));
+    add(record, "sbcp-format", format);
+    return record;
+  }
+
+  private ProducerRecord<byte[], byte[]> sign(
+      Topic topic, byte[] recordKey, String type, byte[] value, List<byte[]> more) {
+    var fields =
+        new ArrayList<>(
             List.of(
                 "superblock.envelope.v1".getBytes(UTF_8),
                 network.getBytes(UTF_8),
@@ -38,6 +53,8 @@ public record Impostor(String network, Sender sender, SigningKey key) {
                 sender.id().getBytes(UTF_8),
                 new byte[Long.BYTES],
                 value));
+    fields.addAll(more);
+    var digest = digest(fields);
     var record = new ProducerRecord<>(topic.topicName(), recordKey, value);
     add(record, "sbcp-message-type", type);
     add(record, "sbcp-sender", sender.id());

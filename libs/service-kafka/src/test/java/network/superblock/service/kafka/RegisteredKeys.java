@@ -23,6 +23,7 @@ final class RegisteredKeys implements KeyRing {
   private record Registration(Address key, long until) {}
 
   final AtomicInteger refreshed = new AtomicInteger();
+  final AtomicInteger readAtHead = new AtomicInteger();
   volatile boolean l1IsAway;
 
   private final Map<Sender, List<Registration>> registrations = new ConcurrentHashMap<>();
@@ -37,8 +38,16 @@ final class RegisteredKeys implements KeyRing {
         .add(new Registration(key.address(), until));
   }
 
+  /** Replaces a sender's keys with one that was valid until an L1 block. */
+  void revoke(Sender sender, SigningKey key, long until) {
+    registrations.put(sender, List.of(new Registration(key.address(), until)));
+  }
+
   @Override
   public SenderKeys since(long l1Block) {
+    if (l1Block >= LAST_FINAL_BLOCK) {
+      readAtHead.incrementAndGet();
+    }
     var from = Math.min(l1Block, LAST_FINAL_BLOCK);
     return sender ->
         registrations.getOrDefault(sender, List.of()).stream()

@@ -72,9 +72,18 @@ final class PooledSessions {
   private final Map<Connection, Session> sessions =
       Collections.synchronizedMap(new WeakHashMap<>());
   private final Map<Connection, Loan> loans = new ConcurrentHashMap<>();
+  private volatile boolean isLending;
+
+  /** Lets the service use the pool. Until then, no request can change an unchecked schema. */
+  void startLending() {
+    isLending = true;
+  }
 
   /** Checks that a pooled connection reaches a live Postgres primary, or the pool replaces it. */
   Mono<Void> lend(Connection connection) {
+    if (!isLending) {
+      return Mono.error(new UnavailableException("the Postgres schema is not migrated yet"));
+    }
     var known = sessions.get(connection);
     var session =
         known != null && !isOlder(known.checkedAtNanos(), VALIDATION_INTERVAL)

@@ -4,11 +4,15 @@ import io.r2dbc.pool.ConnectionPool;
 import java.sql.SQLException;
 import java.time.Duration;
 import network.superblock.service.lifecycle.Dependency;
+import network.superblock.service.lifecycle.ServiceStop;
 import org.flywaydb.core.Flyway;
 import org.postgresql.PGConnection;
 import org.springframework.r2dbc.core.DatabaseClient;
 
-/** Migrates the service's schema as soon as Postgres responds, and probes it afterwards. */
+/**
+ * Migrates the service's schema as soon as Postgres responds, and probes it afterwards. Stops the
+ * service if the schema has a newer format.
+ */
 final class Postgres implements Dependency {
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
@@ -24,10 +28,13 @@ final class Postgres implements Dependency {
   private final DatabaseClient database;
   private final DatabaseClient unpooled;
   private final PooledSessions sessions;
+  private final ServiceStop serviceStop;
 
   record SessionStatus(int id, boolean readOnly) {}
 
-  Postgres(Flyway flyway, ConnectionPool connections, PooledSessions sessions) {
+  Postgres(
+      Flyway flyway, ConnectionPool connections, PooledSessions sessions, ServiceStop serviceStop) {
+    this.serviceStop = serviceStop;
     this.sessions = sessions;
     this.unpooled = DatabaseClient.create(connections.unwrap());
     this.flyway = flyway;
@@ -42,7 +49,17 @@ final class Postgres implements Dependency {
   @Override
   public void open() throws SQLException {
     requirePrimary();
+    requireReadableSchema();
     flyway.migrate();
+    sessions.startLending();
+  }
+
+  private void requireReadableSchema() {
+    var refusal = SchemaFormat.refusal(flyway).map(IllegalStateException::new);
+    if (refusal.isPresent()) {
+      serviceStop.because("The stored data cannot be read", refusal.get());
+      throw refusal.get();
+    }
   }
 
   /**

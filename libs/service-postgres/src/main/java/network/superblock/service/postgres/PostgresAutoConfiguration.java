@@ -10,6 +10,7 @@ import io.r2dbc.spi.ConnectionFactoryOptions;
 import io.r2dbc.spi.Option;
 import network.superblock.service.lifecycle.DependencyMonitor;
 import network.superblock.service.lifecycle.LifecycleAutoConfiguration;
+import network.superblock.service.lifecycle.ServiceStop;
 import org.flywaydb.core.Flyway;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -65,8 +66,8 @@ public class PostgresAutoConfiguration {
 
   @Bean
   DependencyMonitor postgresHealthIndicator(
-      Flyway flyway, ConnectionPool connections, PooledSessions sessions) {
-    return DependencyMonitor.of(new Postgres(flyway, connections, sessions));
+      Flyway flyway, ConnectionPool connections, PooledSessions sessions, ServiceStop serviceStop) {
+    return DependencyMonitor.of(new Postgres(flyway, connections, sessions, serviceStop));
   }
 
   @Bean

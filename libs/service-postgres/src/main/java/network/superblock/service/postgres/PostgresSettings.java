@@ -2,6 +2,7 @@ package network.superblock.service.postgres;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import network.superblock.protocol.StoredFormat;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.Ordered;
@@ -77,6 +78,7 @@ public final class PostgresSettings implements EnvironmentPostProcessor, Ordered
     derived.put(
         "spring.flyway.locations",
         "classpath:${superblock.postgres.migrations:migration/" + service + "}");
+    derived.put("spring.flyway.installed-by", StoredFormat.RELEASE);
     derived.put("spring.flyway.fail-on-missing-locations", "true");
     return derived;
   }

@@ -57,6 +57,8 @@ public final class InitCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     var folder = new NetworkFolder(root);
+    // Refuse a newer format before taking the lock, which changes the folder.
+    var _ = new NetworkSettings(folder);
     try (var _ = folder.lock()) {
       var settings = new NetworkSettings(folder);
       var l1 = options.applyTo(folder, settings);

@@ -15,12 +15,15 @@ import network.superblock.cli.command.RefusedException;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.StoredFormat;
 
 /** Persists the options of 'network init', and its progress on L1, in the network's folder. */
 public final class NetworkSettings {
 
   /** The settings that 'network init' saves in network.properties. */
   public enum Setting {
+    /** The folder's {@link StoredFormat}. */
+    FORMAT,
     NAME,
     L1,
     L1_CHAIN,
@@ -54,6 +57,11 @@ public final class NetworkSettings {
   private final Path file;
   private final Properties values = new Properties();
 
+  /**
+   * Reads the saved settings, if any.
+   *
+   * @throws RefusedException if this release cannot read the folder's format
+   */
   public NetworkSettings(NetworkFolder folder) throws IOException {
     this.folder = folder;
     this.file = folder.file("network.properties");
@@ -61,6 +69,19 @@ public final class NetworkSettings {
       try (var in = Files.newBufferedReader(file)) {
         values.load(in);
       }
+    }
+    find(Setting.FORMAT).ifPresent(this::requireReadable);
+  }
+
+  private void requireReadable(String mark) {
+    Optional<String> refusal;
+    try {
+      refusal = StoredFormat.parse(mark).refusal("the network in " + folder.root());
+    } catch (IllegalArgumentException e) {
+      throw new RefusedException(file + ": " + e.getMessage());
+    }
+    if (refusal.isPresent()) {
+      throw new RefusedException(refusal.get());
     }
   }
 
@@ -113,6 +134,7 @@ public final class NetworkSettings {
   }
 
   void save() throws IOException {
+    set(Setting.FORMAT, StoredFormat.WRITTEN);
     var text = new StringWriter();
     values.store(text, "'superblock network init' keeps its options and its progress here.");
     folder.write(file, text.toString());

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.StoredFormat;
 import network.superblock.protocol.message.slot.SlotOpening;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,7 +28,7 @@ public record NetworkFile(Path directory) {
   /**
    * Reads the saved settings, or returns empty before the network's first start.
    *
-   * @throws StartFailedException if the file is damaged or from another version of the protocol
+   * @throws StartFailedException if the file is damaged, or has a newer format or protocol
    */
   public Optional<NetworkFacts> read() {
     if (!Files.exists(path())) {
@@ -35,15 +36,31 @@ public record NetworkFile(Path directory) {
     }
     try {
       var json = JSON.readTree(path());
-      if (json.path("protocol").asInt(1) == SlotOpening.VERSION) {
-        return Optional.of(facts(json));
+      var refusal = refusal(json);
+      if (refusal.isPresent()) {
+        throw new StartFailedException(refusal.get() + ", or choose another --data");
       }
+      return Optional.of(facts(json));
+    } catch (StartFailedException e) {
+      throw e;
     } catch (RuntimeException e) {
-      throw new StartFailedException(path() + " is damaged: start with --clean", e);
+      throw new StartFailedException(
+          path() + " is damaged. Repair or restore it, or choose another --data", e);
     }
-    throw new StartFailedException(
-        "the network in %s comes from another version: start with --clean for a new one"
-            .formatted(directory));
+  }
+
+  /** Explains why this release cannot continue the saved network; empty if it can. */
+  private Optional<String> refusal(JsonNode json) {
+    var network = "the network in " + directory;
+    var format = json.optional("format").map(JsonNode::asString).map(StoredFormat::parse);
+    var protocol = json.path("protocol").asInt(1);
+    if (protocol <= SlotOpening.VERSION) {
+      return format.flatMap(it -> it.refusal(network));
+    }
+    var writer = format.map(it -> "Superblock " + it.release()).orElse("a later release");
+    return Optional.of(
+        "%s was written by %s with protocol version %d, but this release has version %d. Run %2$s"
+            .formatted(network, writer, protocol, SlotOpening.VERSION));
   }
 
   private static NetworkFacts facts(JsonNode json) {
@@ -58,10 +75,15 @@ public record NetworkFile(Path directory) {
             .toList());
   }
 
-  /** Writes the devnet's settings to {@code network.json} atomically. */
+  /**
+   * Writes the devnet's settings to {@code network.json} atomically. Keeps the fields that a later
+   * release has added.
+   */
   public void write(NetworkFacts facts) {
+    var saved = Files.exists(path()) ? JSON.readTree(path()).asObject() : JSON.createObjectNode();
     var json =
-        JSON.createObjectNode()
+        saved
+            .put("format", StoredFormat.WRITTEN.toString())
             .put("protocol", SlotOpening.VERSION)
             .put("id", facts.id())
             .put("genesis", facts.genesis().toString())
