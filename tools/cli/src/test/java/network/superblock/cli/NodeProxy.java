@@ -27,6 +27,9 @@ public final class NodeProxy implements AutoCloseable {
   /** These are the responses of other paths, with single quotes. */
   public final Map<String, String> canned = new ConcurrentHashMap<>();
 
+  /** These are the results by JSON-RPC method of a rollup without a node, with single quotes. */
+  public final Map<String, String> results = new ConcurrentHashMap<>();
+
   /** While this is set, the node takes each transaction and the caller gets an error. */
   public final AtomicBoolean losesResponses = new AtomicBoolean();
 
@@ -61,12 +64,20 @@ public final class NodeProxy implements AutoCloseable {
   private void respond(HttpExchange exchange) throws IOException {
     var path = exchange.getRequestURI().getPath();
     var node = nodes.get(path);
+    var request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     var body =
-        node == null
-            ? canned.getOrDefault(path, "{}").replace('\'', '"')
-            : forward(node, new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+        node == null ? cannedResponse(path, request).replace('\'', '"') : forward(node, request);
     exchange.getResponseHeaders().add("Connection", "close");
     StubResponses.send(exchange, 200, body);
+  }
+
+  private String cannedResponse(String path, String request) {
+    if (!path.startsWith("/rpc/") || results.isEmpty()) {
+      return canned.getOrDefault(path, "{}");
+    }
+    var call = JsonMapper.shared().readTree(request);
+    return "{'jsonrpc':'2.0','id':%s,'result':%s}"
+        .formatted(call.get("id"), results.get(call.get("method").asString()));
   }
 
   private String forward(URI node, String request) {

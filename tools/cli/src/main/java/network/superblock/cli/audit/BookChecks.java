@@ -2,15 +2,11 @@ package network.superblock.cli.audit;
 
 import static java.util.Objects.requireNonNull;
 
-import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.cli.audit.domain.Auditor;
@@ -42,17 +38,7 @@ final class BookChecks {
 
   private record Result(Instant due, List<Observation> observations) {}
 
-  private record Side(ChainId chain, BridgeBooks read) {
-
-    /** Returns a bridge's wrapped supplies or locked amounts, by the original token's address. */
-    SequencedMap<Address, BigInteger> amounts(boolean ofWrappers) {
-      var amounts = new LinkedHashMap<Address, BigInteger>();
-      read.books().stream()
-          .filter(book -> book.isWrapper() == ofWrappers)
-          .forEach(book -> amounts.put(book.homeToken(), book.amount()));
-      return amounts;
-    }
-  }
+  private record Side(ChainId chain, BridgeBooks read) {}
 
   private final Auditor auditor;
   private final List<Address> only;
@@ -156,22 +142,13 @@ final class BookChecks {
    * the other rollup.
    */
   private static List<Observation> compare(Side home, Side away) {
-    var locked = home.amounts(false);
-    var wrapped = away.amounts(true);
-    // Compare the tokens of both bridges, since a half-executed transfer leaves a token on only
-    // one. If a bridge's token list was truncated, skip the tokens that are missing from that list.
-    var tokens = new LinkedHashSet<>(locked.keySet());
-    tokens.addAll(wrapped.keySet());
-    tokens.removeIf(token -> !home.read().isComplete() && !locked.containsKey(token));
-    tokens.removeIf(token -> !away.read().isComplete() && !wrapped.containsKey(token));
+    var deficits = home.read().deficitsTowards(away.read());
     var found = new ArrayList<Observation>();
     for (var kind : List.of(Kind.DEFICIT, Kind.SURPLUS)) {
       var count = 0;
-      for (var token : tokens) {
-        var deficit =
-            wrapped
-                .getOrDefault(token, BigInteger.ZERO)
-                .subtract(locked.getOrDefault(token, BigInteger.ZERO));
+      for (var entry : deficits.entrySet()) {
+        var token = entry.getKey();
+        var deficit = entry.getValue();
         var size = kind == Kind.DEFICIT ? deficit : deficit.negate();
         if (size.signum() > 0 && ++count <= MAX_LINES) {
           found.add(

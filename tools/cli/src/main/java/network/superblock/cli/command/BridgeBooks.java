@@ -3,11 +3,14 @@ package network.superblock.cli.command;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import network.superblock.cli.clock.ThisMachine;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.BridgeContract.Book;
 import network.superblock.contracts.ContractCall;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 
@@ -28,6 +31,17 @@ public record BridgeBooks(List<Book> books, boolean isComplete) {
   /** Makes read-only calls to one rollup's bridge. */
   public interface Bridge {
     <R> R read(ContractCall<R> function);
+
+    /** Returns the bridge that belongs to a mailbox, at a node's latest block. */
+    static Bridge on(NodeClient node, Address mailbox) {
+      var address = BridgeContract.address(mailbox);
+      return new Bridge() {
+        @Override
+        public <R> R read(ContractCall<R> function) {
+          return node.read(address, function);
+        }
+      };
+    }
   }
 
   /**
@@ -50,6 +64,33 @@ public record BridgeBooks(List<Book> books, boolean isComplete) {
       isComplete = page.size() < PAGE;
     }
     return new BridgeBooks(List.copyOf(books), isComplete);
+  }
+
+  /**
+   * Compares what this bridge has locked with the wrappers that its partner has minted for it. If a
+   * list of tokens is incomplete, the tokens that it lacks are left out.
+   *
+   * @return the deficit by the token's original address; negative for a surplus
+   */
+  public SequencedMap<Address, BigInteger> deficitsTowards(BridgeBooks partner) {
+    var locked = amounts(false);
+    var wrapped = partner.amounts(true);
+    // Take the tokens of both bridges, since a half-executed transfer leaves a token on only one.
+    var deficits = new LinkedHashMap<Address, BigInteger>();
+    locked.forEach((token, amount) -> deficits.put(token, amount.negate()));
+    wrapped.forEach((token, amount) -> deficits.merge(token, amount, BigInteger::add));
+    deficits.keySet().removeIf(token -> !isComplete && !locked.containsKey(token));
+    deficits.keySet().removeIf(token -> !partner.isComplete && !wrapped.containsKey(token));
+    return deficits;
+  }
+
+  /** Returns the wrapped supplies or the locked amounts, by the original token's address. */
+  private SequencedMap<Address, BigInteger> amounts(boolean ofWrappers) {
+    var amounts = new LinkedHashMap<Address, BigInteger>();
+    books.stream()
+        .filter(book -> book.isWrapper() == ofWrappers)
+        .forEach(book -> amounts.put(book.homeToken(), book.amount()));
+    return amounts;
   }
 
   /** Formats a bridge's hourly token limit as a number, or as {@code none} if unlimited. */

@@ -2,6 +2,7 @@ package network.superblock.cli.command;
 
 import java.net.URI;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -9,6 +10,7 @@ import network.superblock.api.ApiLimits;
 import network.superblock.client.ActuatorApi;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
+import network.superblock.ethereum.ChainId;
 
 /** Wraps SDK calls to one service, so that errors name the service and suggest a fix. */
 public final class NamedService {
@@ -74,6 +76,11 @@ public final class NamedService {
   /** Calls the service's health or metrics endpoint, and names the service in any error. */
   public <T> T callActuator(Function<ActuatorApi, T> call) {
     return explained(() -> call.apply(actuator.actuator()));
+  }
+
+  /** Returns a clock that shows the time of a rollup's latest block, read through this URL. */
+  public InstantSource clockOf(ChainId rollup) {
+    return client.rollup(rollup)::time;
   }
 
   private <T> T explained(Supplier<T> call) {

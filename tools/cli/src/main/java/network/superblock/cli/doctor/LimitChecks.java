@@ -15,7 +15,6 @@ import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.command.UnreachableException;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.BridgeContract.Book;
-import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
@@ -24,23 +23,21 @@ import network.superblock.ethereum.ChainId;
 /**
  * Warns about bridge tokens that have no hourly withdrawal limit, or whose limit is about to rise.
  */
-final class LimitChecks implements BridgeBooks.Bridge {
+final class LimitChecks {
 
   private static final int MAX_LINES = 10;
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final String NARROW = "name the tokens that matter with --token";
 
   private final RollupReport rollup;
-  private final Address bridge;
-  private final NodeClient node;
+  private final BridgeBooks.Bridge bridge;
   private final List<Finding> raises = new ArrayList<>();
   private final List<Finding> unlimited = new ArrayList<>();
   private boolean hasMore;
 
   private LimitChecks(RollupReport rollup, NodeClient node) {
     this.rollup = rollup;
-    this.bridge = BridgeContract.address(rollup.mailbox());
-    this.node = node;
+    this.bridge = BridgeBooks.Bridge.on(node, rollup.mailbox());
   }
 
   /**
@@ -82,17 +79,12 @@ final class LimitChecks implements BridgeBooks.Bridge {
     }
   }
 
-  @Override
-  public <R> R read(ContractCall<R> function) {
-    return node.read(bridge, function);
-  }
-
   private List<Finding> check(List<ChainId> peers, List<Address> only) {
     var findings = new ArrayList<Finding>();
     try {
       for (var peer : peers) {
         if (!peer.equals(rollup.chainId())) {
-          var read = BridgeBooks.read(this, peer, only);
+          var read = BridgeBooks.read(bridge, peer, only);
           hasMore |= !read.isComplete();
           read.books().forEach(book -> checkBook(peer, book));
         }

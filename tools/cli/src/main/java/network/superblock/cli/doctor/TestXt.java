@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import network.superblock.api.slot.RollupReport;
 import network.superblock.api.xt.UnsignedXt;
-import network.superblock.cli.clock.ThisMachine;
 import network.superblock.cli.command.Finding;
 import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.RefusedException;
@@ -65,7 +64,7 @@ final class TestXt {
     // The test xT moves no funds. So it is safe to trust the mailbox address that the API reports,
     // and to sign legs that could also execute outside the xT.
     var signer =
-        new XtSigner(rollups.getFirst().mailbox(), List.of(key), ThisMachine::now)
+        new XtSigner(rollups.getFirst().mailbox(), List.of(key), queue.clockOf(chains.getFirst()))
             .withMaxFee(maxFee)
             .allowingUnsafeAlone();
     var id = queue.callWithLongTimeout(client -> client.send(calls(chains), signer));

@@ -1,12 +1,14 @@
 package network.superblock.cli.kafka;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import network.superblock.cli.command.RefusedException;
+import network.superblock.messages.file.TextFile;
+import network.superblock.messages.file.UnusableFileException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -37,8 +39,10 @@ public final class KafkaOption {
 
   public static Map<String, String> read(Path file) {
     var properties = new Properties();
-    try (var in = Files.newBufferedReader(file)) {
+    try (var in = new StringReader(TextFile.read(file))) {
       properties.load(in);
+    } catch (UnusableFileException e) {
+      throw new RefusedException("--kafka-config " + e.getMessage());
     } catch (IOException | IllegalArgumentException e) {
       throw new RefusedException(
           "--kafka-config "

@@ -14,6 +14,7 @@ import network.superblock.cli.command.NetworkOption;
 import network.superblock.cli.command.Output;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.queue.StatusName;
@@ -156,7 +157,7 @@ public final class NetworkCommand {
   static void halt(
       @Option(names = "--lift", description = "let xTs run again") boolean lift,
       @Option(names = "--registry", required = true, description = "the registry's address on L1")
-          String registry,
+          Address registry,
       @Option(
               names = "--key-file",
               required = true,
@@ -165,10 +166,9 @@ public final class NetworkCommand {
       @Mixin L1Option l1,
       @Mixin Output output)
       throws IOException {
-    var contract = L1Option.address(registry);
     var key = KeyFiles.read(keyFile);
-    if (l1.node().read(contract, RegistryContract.xtsHalted()) == lift) {
-      l1.node().transact(key, contract, RegistryContract.haltXts(!lift));
+    if (l1.node().read(registry, RegistryContract.xtsHalted()) == lift) {
+      l1.node().transact(key, registry, RegistryContract.haltXts(!lift));
     }
     if (output.isJson()) {
       output.print(JsonMapper.shared().createObjectNode().put("halted", !lift));

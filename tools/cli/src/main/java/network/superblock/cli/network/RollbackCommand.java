@@ -45,7 +45,7 @@ public final class RollbackCommand implements Callable<Integer> {
   @Option(
       names = "--settlement",
       description = "the contract's address (default: query the network)")
-  private @Nullable String settlement;
+  private @Nullable Address settlement;
 
   @Mixin private L1Option l1 = new L1Option();
   @Mixin private NetworkOption network = new NetworkOption();
@@ -59,7 +59,7 @@ public final class RollbackCommand implements Callable<Integer> {
                 .service("superblock-service")
                 .call(client -> client.superblocks().settlement())
                 .contract()
-            : L1Option.address(settlement));
+            : settlement);
     return Exit.OK;
   }
 

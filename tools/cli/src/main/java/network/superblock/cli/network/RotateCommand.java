@@ -48,7 +48,7 @@ final class RotateCommand implements Callable<Integer> {
   private Owner owner = new Owner();
 
   @Option(names = "--registry", required = true, description = "RollupRegistry's address on L1")
-  private String registry = "";
+  private Address registry = Address.ZERO;
 
   @Mixin private L1Option l1 = new L1Option();
 
@@ -86,15 +86,14 @@ final class RotateCommand implements Callable<Integer> {
   }
 
   private boolean isFinal(Address key) {
-    var contract = L1Option.address(registry);
     var chain = owner.chain;
 
     if (chain != null) {
-      return l1.node().read(contract, RegistryContract.rollups(), FINALIZED).stream()
+      return l1.node().read(registry, RegistryContract.rollups(), FINALIZED).stream()
           .anyMatch(rollup -> rollup.chain().value() == chain && rollup.sequencer().equals(key));
     }
     var wanted = new PublisherKey(role(), key);
-    return l1.node().read(contract, RegistryContract.publisherKeys(), FINALIZED).contains(wanted);
+    return l1.node().read(registry, RegistryContract.publisherKeys(), FINALIZED).contains(wanted);
   }
 
   private String registration(Address key) {

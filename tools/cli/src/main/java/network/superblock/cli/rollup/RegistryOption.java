@@ -2,6 +2,7 @@ package network.superblock.cli.rollup;
 
 import network.superblock.cli.command.L1Option;
 import network.superblock.cli.network.Registry;
+import network.superblock.ethereum.Address;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -9,11 +10,11 @@ import picocli.CommandLine.Option;
 final class RegistryOption {
 
   @Option(names = "--registry", required = true, description = "the registry's address on L1")
-  private String address = "";
+  private Address address = Address.ZERO;
 
   @Mixin private L1Option l1 = new L1Option();
 
   Registry registry() {
-    return new Registry(l1.node(), L1Option.address(address));
+    return new Registry(l1.node(), address);
   }
 }

@@ -14,6 +14,7 @@ import network.superblock.cli.command.NetworkOption;
 import network.superblock.cli.command.Output;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.network.NewRollup;
+import network.superblock.cli.rollup.BridgedFunds.Side;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
@@ -26,7 +27,10 @@ import network.superblock.protocol.mailbox.MailboxLayout;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Adds a rollup to the network, or removes it. See docs/rollups/op-stack.md. */
@@ -43,6 +47,8 @@ import tools.jackson.databind.json.JsonMapper;
     })
 public final class RollupCommand {
 
+  @Spec private CommandSpec spec = CommandSpec.create();
+
   @Command(name = "genesis", description = "Prints geth's genesis for a new standalone rollup.")
   void genesis(
       @Option(names = "--chain", required = true, description = "the rollup's chain id")
@@ -52,6 +58,10 @@ public final class RollupCommand {
       @Option(names = "--coordinator-address", required = true, description = "gets 1,000 ether")
           Address coordinator,
       @Mixin Output output) {
+    if (admin.equals(Address.ZERO) || coordinator.equals(Address.ZERO)) {
+      throw new ParameterException(
+          spec.commandLine(), "--admin and --coordinator-address cannot be the zero address");
+    }
     output.println(NewRollup.genesis(chain, admin, List.of(coordinator)));
   }
 
@@ -59,6 +69,7 @@ public final class RollupCommand {
       name = "leave",
       description = {
         "Deactivates a rollup in the registry, as its admin or as the network's owner.",
+        "It refuses while the bridge holds funds for or from the rollup, and lists them.",
         "Run it again until it exits with 0: only then has the rollup left the network.",
         "The admin's last run also switches the mailbox's coordinator off."
       })
@@ -71,6 +82,8 @@ public final class RollupCommand {
               names = "--node",
               description = "the rollup's JSON-RPC, if not its registered endpoint")
           @Nullable URI node,
+      @Option(names = "--force", description = "leave even if that freezes funds in the bridge")
+          boolean isForced,
       @Mixin RegistryOption option,
       @Mixin NetworkOption network,
       @Mixin Output output)
@@ -78,8 +91,9 @@ public final class RollupCommand {
     var key = KeyFiles.read(keyFile);
     var registry = option.registry();
     var l1 = registry.l1();
+    var rollups = registry.rollups();
     var entry =
-        registry.rollups().stream()
+        rollups.stream()
             .filter(it -> it.chain().equals(chain))
             .findFirst()
             .orElseThrow(() -> new RefusedException("the registry has no rollup " + chain.value()));
@@ -89,6 +103,13 @@ public final class RollupCommand {
         throw new RefusedException(
             "only the admin %s or the owner %s takes this rollup out"
                 .formatted(entry.admin(), owner));
+      }
+      if (!isForced) {
+        var partners =
+            rollups.stream()
+                .filter(it -> it.active() && !it.chain().equals(chain))
+                .map(it -> new Side(it.chain(), it.mailbox(), nodeOf(it.chain(), network)));
+        BridgedFunds.requireNoneWith(chain, partners.toList());
       }
       var sent = l1.transact(key, registry.address(), RegistryContract.deactivate(chain));
       output.note("Deactivated the rollup in the L1 transaction " + sent);
@@ -102,7 +123,8 @@ public final class RollupCommand {
       return hasLeft("its admin runs this command too, to switch the coordinator off", output);
     }
     var url = node == null ? URI.create(entry.endpoint()) : node;
-    return switchCoordinatorOff(entry, new NodeClient("the rollup", "--node", url), key, output);
+    var own = requireChain(new NodeClient("the rollup", "--node", url), chain);
+    return switchCoordinatorOff(entry, own, key, output);
   }
 
   /**
@@ -111,11 +133,6 @@ public final class RollupCommand {
    */
   private static int switchCoordinatorOff(
       RegisteredRollup entry, NodeClient node, SigningKey key, Output output) {
-    if (!node.chain().equals(entry.chain())) {
-      throw new RefusedException(
-          "the node has the chain %d. Name the rollup's own with --node"
-              .formatted(node.chain().value()));
-    }
     var mailbox = entry.mailbox();
     if (!node.codeAt(mailbox).isEmpty()
         && !node.read(mailbox, MailboxContract.coordinator()).equals(Address.ZERO)) {
@@ -151,6 +168,7 @@ public final class RollupCommand {
       name = "reset-roots",
       description = {
         "Resets this rollup's mailbox roots for a partner with which it is suspended.",
+        "It refuses while the pair's bridges have a deficit, and lists it.",
         "The pair runs xTs again when the resets of both admins have settled."
       })
   void resetRoots(
@@ -159,6 +177,13 @@ public final class RollupCommand {
       @Option(names = "--node", required = true, description = "your rollup's JSON-RPC") URI url,
       @Option(names = "--key-file", required = true, description = "your rollup's admin key")
           Path keyFile,
+      @Option(
+              names = "--partner-node",
+              paramLabel = "<url>",
+              description = "the other rollup's JSON-RPC; default: through --url")
+          @Nullable URI partnerUrl,
+      @Option(names = "--force", description = "reset even if the bridge has a deficit")
+          boolean isForced,
       @Mixin NetworkOption network,
       @Mixin Output output)
       throws IOException {
@@ -187,6 +212,15 @@ public final class RollupCommand {
       if (!admin.equals(key.address())) {
         throw new RefusedException("only the admin " + admin + " resets this mailbox");
       }
+      if (!isForced) {
+        var partnerNode =
+            partnerUrl == null
+                ? nodeOf(partner, network)
+                : requireChain(
+                    new NodeClient("the partner", "--partner-node", partnerUrl), partner);
+        BridgedFunds.requireNoDeficit(
+            new Side(chain, mailbox, node), new Side(partner, mailbox, partnerNode));
+      }
       facts.put(
           "transaction",
           node.transact(key, mailbox, MailboxContract.resetRoots(partner)).toString());
@@ -197,6 +231,19 @@ public final class RollupCommand {
             : "the admin of %d runs 'rollup reset-roots --partner %d'"
                 .formatted(partner.value(), chain.value());
     output.print(facts.put("next", next));
+  }
+
+  private static NodeClient requireChain(NodeClient node, ChainId chain) {
+    if (!node.chain().equals(chain)) {
+      throw new RefusedException(
+          "the node has the chain %s. Name one of rollup %s with %s"
+              .formatted(node.chain(), chain, node.source()));
+    }
+    return node;
+  }
+
+  private static NodeClient nodeOf(ChainId chain, NetworkOption network) {
+    return network.service("the network").call(client -> client.rollup(chain));
   }
 
   static Optional<RollupReport> findRollup(ChainId chain, NetworkOption network) {

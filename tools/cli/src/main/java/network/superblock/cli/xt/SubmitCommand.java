@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -12,7 +13,6 @@ import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
-import network.superblock.cli.clock.ThisMachine;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.KeyFiles;
 import network.superblock.cli.command.NamedService;
@@ -108,22 +108,22 @@ final class SubmitCommand implements Callable<Integer> {
     for (var keyFile : keyFiles) {
       keys.add(KeyFiles.read(keyFile));
     }
-    var signer = signer(keys);
     var calls = XtFiles.calls(file, keys.stream().map(SigningKey::address).distinct().toList());
+    var signer = signer(keys, () -> queue.clockOf(calls.legs().getFirst().chainId()).instant());
     return sign(
         signer,
         calls,
         queue.callWithLongTimeout(client -> client.withBackOff(() -> client.xts().prepare(calls))));
   }
 
-  private XtSigner signer(List<SigningKey> keys) {
+  private XtSigner signer(List<SigningKey> keys, InstantSource clock) {
     if (mailbox == null) {
       throw new ParameterException(
           spec.commandLine(),
           "give the network's mailbox with --mailbox or SUPERBLOCK_MAILBOX. A devnet prints it at"
               + " its start, and any network's registry on L1 names it");
     }
-    var signer = new XtSigner(mailbox, keys, ThisMachine::now).withMaxFee(maxFee.limit());
+    var signer = new XtSigner(mailbox, keys, clock).withMaxFee(maxFee.limit());
     return allowsUnsafeAlone ? signer.allowingUnsafeAlone() : signer;
   }
 
@@ -135,7 +135,7 @@ final class SubmitCommand implements Callable<Integer> {
           switch (e.objection()) {
             case WRONG_RESPONSE -> "Check --url";
             case OTHER_MAILBOX -> "Check --url and --mailbox";
-            case FAR_DEADLINE -> "Check the deadline in your file, and this machine's clock";
+            case FAR_DEADLINE -> "Check the deadline in your file";
             case FEE_TOO_HIGH -> "--max-fee sets the limit";
             case UNSAFE_ALONE -> "If that does no harm, add --allow-unsafe-alone";
           };

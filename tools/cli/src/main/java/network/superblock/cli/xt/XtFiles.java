@@ -5,22 +5,26 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.superblock.api.ApiJson;
+import network.superblock.api.StrictJson;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.ethereum.Address;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.exc.InvalidNullException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads a user's JSON from a file, or from standard input for the name {@code -}. */
 final class XtFiles {
+
+  private static final JsonMapper JSON = StrictJson.configure(ApiJson.MAPPER.rebuild()).build();
 
   private XtFiles() {}
 
@@ -68,9 +72,11 @@ final class XtFiles {
   private static JsonNode read(String file) throws IOException {
     try {
       var bytes = file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file));
-      return ApiJson.MAPPER.readTree(bytes);
+      return JSON.readTree(bytes);
     } catch (JacksonException e) {
-      throw new RefusedException(file + " is not JSON: " + e.getOriginalMessage());
+      // Jackson's message quotes the file, which may be a key file by mistake.
+      throw mistake(file, e)
+          .orElseGet(() -> new RefusedException(file + " is not JSON" + StrictJson.locationOf(e)));
     } catch (NoSuchFileException _) {
       throw new RefusedException("there is no file " + file + ". Check the path");
     }
@@ -85,11 +91,7 @@ final class XtFiles {
       throw malformed(file, "it holds no JSON object");
     }
     try {
-      return ApiJson.MAPPER
-          .readerFor(type)
-          .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-          .readValue(json);
+      return JSON.treeToValue(json, type);
     } catch (JacksonException e) {
       var jsonPath =
           e.getPath().stream()
@@ -104,8 +106,13 @@ final class XtFiles {
                     ? cause.getMessage()
                     : "it has the wrong type";
           };
-      throw malformed(file, (jsonPath.isEmpty() ? "" : jsonPath + ": ") + why);
+      throw mistake(file, e)
+          .orElseGet(() -> malformed(file, (jsonPath.isEmpty() ? "" : jsonPath + ": ") + why));
     }
+  }
+
+  private static Optional<RefusedException> mistake(String file, JacksonException failure) {
+    return StrictJson.mistakeIn(failure).map(mistake -> malformed(file, "the field " + mistake));
   }
 
   private static RefusedException malformed(String file, String why) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -17,9 +18,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.api.sequencer.ModeReport;
+import network.superblock.cli.NodeProxy;
 import network.superblock.cli.StubResponses;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.MailboxContract;
@@ -38,6 +42,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -52,11 +57,13 @@ import tools.jackson.databind.json.JsonMapper;
 class RollupCommandsIT {
 
   private static final ChainId CHAIN = new ChainId(7);
+  private static final ChainId PARTNER = new ChainId(8);
   private static final SigningKey OWNER = SigningKey.fromHex("11".repeat(32));
   private static final SigningKey ADMIN = SigningKey.fromHex("22".repeat(32));
   private static final SigningKey STRANGER = SigningKey.fromHex("33".repeat(32));
   private static final Address COORDINATOR = Address.fromHex("c0".repeat(20));
   private static final Address MAILBOX = MailboxContract.address(OWNER.address());
+  private static final Address BRIDGE = BridgeContract.address(MAILBOX);
   private static final String KEYS =
       " --sequencer-address 0x" + "5e".repeat(20) + " --coordinator-address " + COORDINATOR;
 
@@ -153,6 +160,75 @@ class RollupCommandsIT {
     l2.call("anvil_mine", 100);
     assertThat(run(leave, ADMIN).code()).isZero();
     assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(Address.ZERO);
+  }
+
+  @Test
+  void lockedFundsStopALeaveAndADeficitStopsAReset() throws IOException {
+    try (var partnerNode = anvil(PARTNER.value());
+        var network = new NodeProxy()) {
+      assertThat(join(ADMIN, permit("standalone")).code()).isZero();
+      var partner = joinPartner(partnerNode);
+      network.canned.put(
+          "/api/v1/rollups", StubResponses.registry(StubResponses.rollup(7, true, true, MAILBOX)));
+      network.canned.put("/api/v1/rollups/suspended-pairs", "[{'chainIds':[7,8],'resetBy':[]}]");
+      var leave = "leave --chain 7 --url " + network.url() + onL1();
+      var reset = "reset-roots --partner 8 --node " + l2Node.rpc() + " --url " + network.url();
+
+      assertThat(run(leave, ADMIN).err()).contains("cannot read the bridge of rollup 8", "--force");
+      assertThat(run(reset, ADMIN).err()).contains("cannot read the bridge of rollup 8", "--force");
+      assertThat(run(reset + " --partner-node " + l1Node.rpc(), ADMIN).err())
+          .contains("has the chain 1");
+
+      network.nodes.put("/rpc/8", partnerNode.rpc());
+      lockEther(partner, CHAIN, 3);
+      mintEther(l2, PARTNER, 5);
+      mintEther(partner, CHAIN, 7);
+      assertThat(run(leave, ADMIN).err())
+          .contains(
+              "Rollup 8 has locked 0.000000000000000003 ether for rollup 7",
+              "Rollup 7 has locked 0.000000000000000007 ether for rollup 8",
+              "--force");
+      assertThat(l1.read(registry, RegistryContract.rollups())).allMatch(RegisteredRollup::active);
+      assertThat(run(reset, ADMIN).err())
+          .contains(
+              "of rollup 8 has a deficit of 2 towards rollup 7",
+              "of rollup 7 has a deficit of 7 towards rollup 8",
+              "rollup fill");
+      assertThat(l2.read(MAILBOX, MailboxContract.resets(PARTNER))).isZero();
+
+      lockEther(partner, CHAIN, 2);
+      lockEther(l2, PARTNER, 8);
+      assertThat(run(reset, ADMIN).code()).isZero();
+      assertThat(l2.read(MAILBOX, MailboxContract.resets(PARTNER))).isOne();
+      assertThat(run(leave + " --force", OWNER).err()).contains("Deactivated");
+    }
+  }
+
+  private NodeClient joinPartner(EthereumNode node) throws IOException {
+    var partner = new NodeClient(node.rpc());
+    fund(partner, ADMIN.address());
+    fund(partner, COORDINATOR);
+    var options = " --node " + node.rpc() + KEYS + onL1();
+    var admit = "admit --json --kind standalone --chain 8 --endpoint http://b --admin ";
+    var permit = permitIn(run(admit + ADMIN.address() + options, OWNER));
+    assertThat(run("join" + options + permit, ADMIN).code()).isZero();
+    return partner;
+  }
+
+  private static void lockEther(NodeClient node, ChainId peer, long wei) {
+    var fill = BridgeContract.fill(peer, Address.ZERO, BigInteger.valueOf(wei));
+    node.transact(ADMIN, node.nextNonce(ADMIN.address()), Optional.of(BRIDGE), Wei.of(wei), fill);
+  }
+
+  /** Mints wrapped ether without locking any, as half of an xT does. */
+  private static void mintEther(NodeClient node, ChainId home, long wei) {
+    var proxy =
+        node.read(CallRouterContract.address(MAILBOX), CallRouterContract.proxyOf(home, BRIDGE));
+    fund(node, proxy);
+    var _ = node.call("anvil_impersonateAccount", proxy.toString());
+    for (var call : BridgeContract.firstEtherFrom(home, Wei.of(wei), STRANGER.address())) {
+      node.awaitSuccess(node.sendAs(proxy, Optional.of(BRIDGE), call, 500_000));
+    }
   }
 
   /** A run that failed after the deployment leaves the same state as this stranger does. */
@@ -272,10 +348,10 @@ class RollupCommandsIT {
     assertThat(run(resetRoots, ADMIN).err()).contains("is not suspended");
     canned.put("/api/v1/rollups/suspended-pairs", "[{'chainIds':[7,8],'resetBy':[]}]");
     assertThat(run(resetRoots, OWNER).err()).contains("only the admin");
-    assertThat(run(resetRoots, ADMIN).out()).contains("the admin of 8 runs");
+    assertThat(run(resetRoots + " --force", ADMIN).out()).contains("the admin of 8 runs");
     canned.put("/api/v1/rollups/suspended-pairs", "[{'chainIds':[7,8],'resetBy':[7]}]");
     assertThat(run(resetRoots, ADMIN).code()).isZero();
-    assertThat(l2.read(MAILBOX, MailboxContract.resets(new ChainId(8)))).isOne();
+    assertThat(l2.read(MAILBOX, MailboxContract.resets(PARTNER))).isOne();
   }
 
   private void leaves() throws IOException {

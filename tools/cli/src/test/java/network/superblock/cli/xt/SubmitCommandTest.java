@@ -32,6 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The network that prepares an xT may be hostile. The acceptance tests use a real one. */
 @Timeout(120)
@@ -49,13 +51,19 @@ class SubmitCommandTest {
       """
           .formatted(TO);
 
+  /** The rollups' clock is far ahead of this machine's. */
+  private static final Instant ROLLUP_TIME = Instant.parse("2200-01-01T00:00:00Z");
+
   @TempDir private Path directory;
   @AutoClose private NodeProxy network;
-  private Instant deadline = Instant.now().plusSeconds(600);
+  private Instant deadline = ROLLUP_TIME.plusSeconds(600);
 
   @BeforeEach
   void start() throws IOException {
     network = new NodeProxy();
+    network.results.put("eth_blockNumber", "'0x1'");
+    network.results.put(
+        "eth_getBlockByNumber", "{'timestamp':'0x%x'}".formatted(ROLLUP_TIME.getEpochSecond()));
   }
 
   @Test
@@ -99,7 +107,8 @@ class SubmitCommandTest {
     prepare(MAILBOX, MAILBOX);
     assertRefused(submit(CALLS, OWN_MAILBOX), "binding belongs to other transactions");
     prepare(MAILBOX, TO);
-    assertRefused(submit(CALLS, OWN_MAILBOX, "--max-fee=399999e-18"), "400000 wei", "--max-fee");
+    assertRefused(
+        submit(CALLS, OWN_MAILBOX, "--max-fee=0.000000000000399999"), "400000 wei", "--max-fee");
     deadline = deadline.plusSeconds(3_600);
     prepare(MAILBOX, TO);
     assertRefused(submit(CALLS, OWN_MAILBOX), "over an hour away");
@@ -127,6 +136,37 @@ class SubmitCommandTest {
     assertRefused(submit(CALLS.replace("0x", ""), OWN_MAILBOX), "/to: hex must start with 0x");
     assertRefused(submit("{}", OWN_MAILBOX), "legs", "missing");
     assertRefused(submit("", OWN_MAILBOX), "no JSON object");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'to':'0xcA11bde05977b3631167028862bE2a173976CA12' | /to: the address has a wrong EIP-55
+          'data':'0x01','value':'1','value':'2000'          | "value" is given twice
+          'data':'0x01','gas':90000.7                       | legs[0].calls[0].gas must be a whole number
+          'data':'0x01','nonce':18446744073709551617        | legs[0].calls[0].nonce is out of range
+          'value':'1000'                                    | to is missing
+          """)
+  void signsNoCallThatShowsItsOwnMistake(String call, String words) throws IOException {
+    assertRefused(submit("{'legs':[{'chainId':1,'calls':[{" + call + "}]}]}", OWN_MAILBOX), words);
+  }
+
+  @Test
+  void showsNoKeyThatIsGivenInPlaceOfTheCalls() throws IOException {
+    var said = submit("ab".repeat(32), OWN_MAILBOX);
+    assertRefused(said, "calls.json is not JSON (line 1");
+    assertThat(said.err()).doesNotContain("abab");
+  }
+
+  @Test
+  void doesNotAdviseAnotherKeyForADamagedOne() throws IOException {
+    var key = Files.writeString(directory.resolve("short"), "4".repeat(63));
+    var said = submit(CALLS, OWN_MAILBOX, "--key-file=" + key);
+    assertRefused(said, key + ": a private key is 64 hex digits, but this has 63");
+    assertThat(said.err()).doesNotContain("generate");
   }
 
   private static void assertRefused(Terminal.Said said, String... words) {

@@ -1,0 +1,99 @@
+package network.superblock.cli.rollup;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import network.superblock.cli.command.BridgeBooks;
+import network.superblock.cli.command.RefusedException;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+
+/** Refuses the commands that would strand users' funds in the bridge, and lists those funds. */
+final class BridgedFunds {
+
+  /** One rollup's bridge, and the node through which it is read. */
+  record Side(ChainId chain, Address mailbox, NodeClient node) {}
+
+  private BridgedFunds() {}
+
+  /**
+   * Throws unless nothing is locked for or by a rollup. It reads only the partners' bridges, which
+   * show both directions, because the rollup itself may be down or dishonest.
+   */
+  static void requireNoneWith(ChainId leaving, List<Side> partners) {
+    var findings = new ArrayList<String>();
+    for (var partner : partners) {
+      for (var book : read(partner, leaving, findings).books()) {
+        if (book.amount().signum() > 0) {
+          var home = book.isWrapper() ? leaving : partner.chain();
+          var away = book.isWrapper() ? partner.chain() : leaving;
+          findings.add(
+              "Rollup %s has locked %s for rollup %s.".formatted(home, amountOf(book), away));
+        }
+      }
+    }
+    refuseAny(
+        findings,
+        "funds in the bridge would be frozen unless rollup %s rejoins".formatted(leaving),
+        "Let users bridge their tokens home first");
+  }
+
+  /** Throws unless both bridges have locked enough for the wrappers that the other has minted. */
+  static void requireNoDeficit(Side one, Side other) {
+    var findings = new ArrayList<String>();
+    var first = read(one, other.chain(), findings);
+    var second = read(other, one.chain(), findings);
+    findings.addAll(deficits(one.chain(), first, other.chain(), second));
+    findings.addAll(deficits(other.chain(), second, one.chain(), first));
+    refuseAny(
+        findings,
+        "if the pair resumes with a deficit, the last users to bridge home lose their funds",
+        "Cover each deficit with 'rollup fill' first");
+  }
+
+  private static List<String> deficits(
+      ChainId home, BridgeBooks locked, ChainId away, BridgeBooks wrapped) {
+    return locked.deficitsTowards(wrapped).entrySet().stream()
+        .filter(deficit -> deficit.getValue().signum() > 0)
+        .map(deficit ->
+            "Token %s of rollup %s has a deficit of %d towards rollup %s."
+                .formatted(deficit.getKey(), home, deficit.getValue(), away))
+        .toList();
+  }
+
+  /** Reads a bridge's balances for one peer, and adds a finding if some of them remain unknown. */
+  private static BridgeBooks read(Side side, ChainId peer, List<String> findings) {
+    try {
+      var bridge = BridgeBooks.Bridge.on(side.node(), side.mailbox());
+      var books = BridgeBooks.read(bridge, peer, List.of());
+      if (!books.isComplete()) {
+        findings.add(
+            "The bridge of rollup %s has more tokens than this command reads."
+                .formatted(side.chain()));
+      }
+      return books;
+    } catch (NodeException e) {
+      findings.add(
+          "This command cannot read the bridge of rollup %s: %s"
+              .formatted(side.chain(), e.getMessage()));
+      return new BridgeBooks(List.of(), false);
+    }
+  }
+
+  private static String amountOf(BridgeContract.Book book) {
+    return book.homeToken().equals(Address.ZERO)
+        ? new BigDecimal(book.amount(), 18).stripTrailingZeros().toPlainString() + " ether"
+        : "%d units of token %s".formatted(book.amount(), book.homeToken());
+  }
+
+  private static void refuseAny(List<String> findings, String danger, String remedy) {
+    if (!findings.isEmpty()) {
+      throw new RefusedException(
+          "%s:\n  %s\n%s. In an emergency, add --force"
+              .formatted(danger, String.join("\n  ", findings), remedy));
+    }
+  }
+}
