@@ -32,7 +32,7 @@ public final class Reputations {
   }
 
   /** Returns whether reputation has covered an xT. The API says so only while the xT waits. */
-  static boolean hasCovered(TestDevnet network, XtId xt) {
+  public static boolean hasCovered(TestDevnet network, XtId xt) {
     var sql = "SELECT FROM xt_queue_service.xt WHERE id = ? AND covered";
     try (var connection = connect(network);
         var query = connection.prepareStatement(sql)) {

@@ -1,0 +1,112 @@
+// Makes the released network store one of everything, and notes it in stored.bin for reopen.mjs.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { existsSync, renameSync, writeFileSync } from 'node:fs';
+import { serialize } from 'node:v8';
+import { reserveAbi, reserveBytecode } from '@superblock/sdk';
+import { maxUint256 } from 'viem';
+import * as users from './users.mjs';
+
+const { A, B, amount, asCall, balanceOf, bridge, eventually, get, gold, includeXt, mined, move, step } = users;
+const { funder, holder, orderer, signer, sponsored } = users;
+
+const order = (whole) => ({
+  ...move(orderer, whole),
+  spend: { token: gold.address, amount: amount(whole) },
+  maxFee: amount(1),
+});
+
+step('The holder locks tokens, and the funder opens a reserve.');
+await Promise.all(
+  [holder, funder, signer, sponsored].map(({ a }) =>
+    mined(a, a.writeContract({ ...gold, functionName: 'approve', args: [bridge.address, maxUint256] })),
+  ),
+);
+await includeXt(holder.a, asCall(move(holder, 10)));
+const wrapper = await holder.b.readContract({ ...bridge, functionName: 'wrapperOf', args: [BigInt(A), gold.address] });
+const terms = [wrapper, gold.address, 0n, funder.address];
+const { contractAddress: reserve } = await mined(
+  funder.b,
+  funder.b.deployContract({ abi: reserveAbi, bytecode: reserveBytecode, args: terms }),
+);
+await mined(funder.b, funder.b.writeContract({ ...gold, functionName: 'transfer', args: [reserve, amount(50)] }));
+
+step('The holder opens a position, and an order and a sponsored transaction run.');
+const route = await holder.a.buildRoute({
+  chainId: B,
+  spend: { token: gold.address, amount: amount(20) },
+  calls: ({ token }) => [{ reserve, token }],
+});
+const [, finishedOrder, { transactionHash: finishedTx }] = await Promise.all([
+  includeXt(holder.a, route.call()),
+  orderer.a.sendOrder(order(1)),
+  mined(sponsored.wallet, sponsored.wallet.writeContract(move(sponsored, 1))),
+]);
+await orderer.a.waitForOrder({ ...finishedOrder, until: 'INCLUDED' });
+assert.equal(await balanceOf(holder.b, gold.address, route.account), amount(20));
+
+step('An xT aborts, and the others become final.');
+spawnSync(`${process.env.SUPERBLOCK}/superblock`, ['demo', 'bridge-no-funds']);
+const ended = await eventually(async () => {
+  const { items } = await get('xts');
+  assert.deepEqual(new Set(items.map((xt) => xt.status)), new Set(['ABORTED', 'FINALIZED']));
+  return Promise.all(items.map((xt) => get(`xts/${xt.xtId}`)));
+});
+const final = ended.filter((xt) => xt.status === 'FINALIZED');
+const { items: commitments } = await get(`chains/${B}/commitments`);
+const paths = [
+  ...ended.flatMap(({ xtId }) => [`xts/${xtId}`, `xts/${xtId}/calls`]),
+  ...final.flatMap(({ superblock }) => [`superblocks/${superblock}`, `superblocks/${superblock}/proofs/${A}`]),
+  ...final.flatMap(({ blocks }) => blocks.map(({ hash }) => `blocks/${hash}`)),
+  `relayer/transactions/${finishedTx}`,
+  `chains/${B}/commitments/${commitments[0].hash}`,
+];
+const records = new Map(await Promise.all(paths.map(async (path) => [path, await get(path)])));
+
+step('The publisher runs out of ether, so a superblock stays unpublished.');
+await users.fundPublisher(0);
+const settledXt = await includeXt(signer.a, asCall(move(signer, 1)));
+await signer.a.waitForXt({ xtId: settledXt, until: 'SETTLED' });
+const unpublished = await eventually(async () => get(`superblocks/${(await get(`xts/${settledXt}`)).superblock}`));
+
+step('The leader stalls before a decision, so xTs, an order and sponsored transactions wait.');
+const signXt = async (user) => user.a.signXt({ prepared: await user.a.prepareXt({ calls: [asCall(move(user, 2))] }) });
+const [firstXt, secondXt] = await Promise.all([signXt(signer), signXt(funder)]);
+const signedOrder = await orderer.a.signOrder(order(2));
+const nonce = await sponsored.wallet.getTransactionCount(sponsored);
+const sendTx = (whole, nonce) => sponsored.wallet.writeContract({ ...move(sponsored, whole), nonce, gas: 1_000_000n });
+const failpoint = 'failpoints/slot.decided.Decided';
+writeFileSync('pause', 'pause');
+renameSync('pause', failpoint);
+const waitingXts = [await signer.a.sendXt({ xt: firstXt })];
+await eventually(() => assert.ok(existsSync(`${failpoint}.reached`), 'the leader has not decided'));
+const [queuedXt, waitingOrder, nextTx, heldTx] = await Promise.all([
+  funder.a.sendXt({ xt: secondXt }),
+  orderer.a.sendOrder({ signed: signedOrder }),
+  sendTx(2, nonce),
+  sendTx(4, nonce + 2),
+]);
+waitingXts.push(queuedXt);
+for (const xtId of [...waitingXts, waitingOrder.xtId]) assert.match((await get(`xts/${xtId}`)).status, /QUEUED|STARTED/);
+assert.equal((await get(`relayer/transactions/${heldTx}`)).held, true);
+assert.equal((await get(`xts/${settledXt}`)).status, 'SETTLED');
+
+writeFileSync(
+  'stored.bin',
+  serialize({
+    records,
+    unpublished,
+    settledXt,
+    waitingXts,
+    finishedOrder,
+    waitingOrder,
+    nextTx,
+    heldTx,
+    missingNonce: nonce + 1,
+    bridge: bridge.address,
+    wrapper,
+    reserve,
+    account: route.account,
+  }),
+);
+step('Stored.');
