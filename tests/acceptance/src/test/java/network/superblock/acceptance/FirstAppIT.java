@@ -43,15 +43,14 @@ class FirstAppIT {
   void theRecipesAndTheForgeTestsRunAndSoDoesTheSdksScriptThroughNginx(@TempDir Path folder)
       throws Exception {
     try (var app = FirstApp.start(network, "script")) {
-      app.run(FirstApp.command("npm run check"));
+      app.run(app.command("npm run check"));
       assertThat(app.run("cp \"$SUPERBLOCK\"/sdk/typescript/test/*.t.sol test; npm test"))
-          .contains("RollupsTest", "ArbitrageTest", "AppraiserTest");
-      assertRuns(app, RECIPES);
-      assertRuns(app, TOKENS);
+          .contains("RollupsTest", "ArbitrageTest", "AppraiserTest", " 0 skipped (");
+      app.assertRuns(RECIPES);
+      app.assertRuns(TOKENS);
       System.out.println(app.runScript(Files.readString(Path.of("src/test/wallets/bridge.mjs"))));
-      assertRuns(app, LIQUIDITY);
-      assertPrints(
-          app.runScript(blocks(SDK_PAGE, "js").getFirst()), blocks(SDK_PAGE, "text").getFirst());
+      app.assertRuns(LIQUIDITY);
+      app.assertRunsTheScriptOf(SDK_PAGE);
       try (var nginx = new Nginx(folder, network.console().url())) {
         // After 25 s the SDK would give up a buffered stream, and read the report instead.
         app.run(
@@ -79,20 +78,5 @@ class FirstAppIT {
           .isNotEmpty()
           .allSatisfy(quote -> assertThat(sources).containsIgnoringWhitespaces(quote));
     }
-  }
-
-  /** Runs a page's commands, whose outputs are its last blocks of text. */
-  private static void assertRuns(FirstApp app, String page) throws Exception {
-    var commands = blocks(page, "sh");
-    var texts = blocks(page, "text");
-    var outputs = texts.listIterator(texts.size() - commands.size());
-    for (var command : commands) {
-      assertPrints(app.run(command), outputs.next());
-    }
-  }
-
-  /** A page writes three dots for what differs from run to run. */
-  private static void assertPrints(String printed, String shown) {
-    assertThat(printed).containsSubsequence(shown.split("…", -1));
   }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +20,7 @@ import java.util.stream.Stream;
 import network.superblock.acceptance.Handbook;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.acceptance.bank.BankNetwork.Setup;
+import network.superblock.acceptance.upgrade.Release;
 import network.superblock.embedded.opstack.OpClientProgram;
 import network.superblock.embedded.opstack.OpPrograms;
 import org.assertj.core.api.ThrowingConsumer;
@@ -46,19 +46,6 @@ class BankIT {
       RUSH PARTITION sequencer-A 12;
       VOTE KILL sequencer-B + STOP block-store-service 10 + STOP postgres 10;
       ANY KILL slot-service + KILL block-store-service + KILL postgres + KILL gateway-A\
-      """;
-
-  /**
-   * The services derive the addresses of the rollups' contracts from their code, so that must not
-   * change.
-   */
-  private static final String BUILD =
-      """
-      from=${1:-$(git describe --tags --abbrev=0 || echo HEAD)}
-      git diff --stat --exit-code --diff-filter=MD "$from" -- 'libs/contract-bindings/src/main/*.json' ||
-        { echo 'The contracts have changed: see docs/operators/upgrade.md, "New contracts"'; exit 1; }
-      git archive "$from" | tar -x -C "$2"
-      cd "$2" && ./mvnw package -Dquick --quiet
       """;
 
   @Test
@@ -171,23 +158,13 @@ class BankIT {
         });
   }
 
-  /**
-   * Replaces the services of the commit {@code -Dfrom} one by one, in an order that the seed draws.
-   */
+  /** Replaces the services of the last release one by one, in an order that the seed draws. */
   @Test
   @Tag("nightly")
   @Timeout(3600)
-  void aRollingUpgradeStopsNoOtherRollup(
-      @TempDir Path old, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path data) throws Exception {
-    var log = data.resolve("build.log");
-    var build =
-        new ProcessBuilder(
-                "bash", "-ec", BUILD, "build", System.getProperty("from", ""), old.toString())
-            .directory(Handbook.ROOT.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    assertThat(build.waitFor()).as("%s", Files.readString(log)).isZero();
+  void aRollingUpgradeStopsNoOtherRollup(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path data)
+      throws Exception {
+    var old = Release.checkout();
     var seed = Long.getLong("seed", new Random().nextInt(1_000_000));
     System.out.printf("The upgrade runs with -Dseed=%d in %s%n", seed, data);
     BankNetwork.runFrom(

@@ -2,7 +2,6 @@ package network.superblock.acceptance.browser;
 
 import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.Handbook.ROOT;
-import static network.superblock.acceptance.Handbook.blocks;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,10 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import network.superblock.acceptance.Await;
+import network.superblock.acceptance.Handbook;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
@@ -49,9 +51,10 @@ public final class FirstApp implements AutoCloseable {
   private static final Duration COMMAND_LIMIT = Duration.ofMinutes(10);
   private static final String ORDER = "PermitWitnessTransferFrom";
 
-  private static boolean installed;
+  private static final Set<Path> INSTALLED = new HashSet<>();
 
-  private final Path folder = OUTPUT.resolve("app");
+  private final Path checkout;
+  private final Path folder;
   private final TestDevnet network;
   private final String name;
   private final DevKey user = DevKey.named("wallet " + UUID.randomUUID());
@@ -59,7 +62,9 @@ public final class FirstApp implements AutoCloseable {
   private final Port wallet = Port.findFree();
   private final List<Process> processes = new ArrayList<>();
 
-  private FirstApp(TestDevnet network, String name) {
+  private FirstApp(Path checkout, TestDevnet network, String name) {
+    this.checkout = checkout;
+    this.folder = OUTPUT.resolve(checkout.equals(ROOT) ? "app" : "released-app");
     this.network = network;
     this.name = name;
   }
@@ -70,21 +75,50 @@ public final class FirstApp implements AutoCloseable {
    * @param name begins the names of the pictures and logs in {@code target/first-app}
    */
   public static FirstApp start(TestDevnet network, String name) throws Exception {
-    var app = new FirstApp(network, name);
-    var printed = blocks(PAGE, "text");
-    if (!installed) {
+    return startFrom(ROOT, network, name);
+  }
+
+  /** Deploys the app of any checkout, as that checkout's pages say, but with this build's SDK. */
+  public static FirstApp startFrom(Path checkout, TestDevnet network, String name)
+      throws Exception {
+    var app = new FirstApp(checkout, network, name);
+    if (!INSTALLED.contains(checkout)) {
       DataDirectory.delete(Files.createDirectories(app.folder));
       Files.createDirectories(app.folder);
-      app.run(command("cp -R"));
-      installed = true;
+      app.run(app.command("cp -R").replace("$SUPERBLOCK/examples", checkout + "/examples"));
+      INSTALLED.add(checkout);
     }
-    assertThat(app.run(command("npm run deploy"))).contains(printed.getLast());
+    assertThat(app.run(app.command("npm run deploy"))).contains(app.blocks(PAGE, "text").getLast());
     return app;
   }
 
   /** Returns the page's block of commands that begins with these words. */
-  public static String command(String start) throws IOException {
+  public String command(String start) throws IOException {
     return blocks(PAGE, "sh").stream().filter(it -> it.startsWith(start)).findFirst().orElseThrow();
+  }
+
+  private List<String> blocks(String page, String language) throws IOException {
+    return Handbook.blocks(checkout.resolve(page).toString(), language);
+  }
+
+  /** Runs a page's commands, whose outputs are its last blocks of text. */
+  public void assertRuns(String page) throws Exception {
+    var commands = blocks(page, "sh");
+    var texts = blocks(page, "text");
+    var outputs = texts.listIterator(texts.size() - commands.size());
+    for (var command : commands) {
+      assertPrints(run(command), outputs.next());
+    }
+  }
+
+  /** Runs a page's first script, whose output is its first block of text. */
+  public void assertRunsTheScriptOf(String page) throws Exception {
+    assertPrints(runScript(blocks(page, "js").getFirst()), blocks(page, "text").getFirst());
+  }
+
+  /** A page writes three dots for what differs from run to run. */
+  private static void assertPrints(String printed, String shown) {
+    assertThat(printed).containsSubsequence(shown.split("…", -1));
   }
 
   /** Runs commands in the app's folder, which must succeed, and returns what they printed. */
