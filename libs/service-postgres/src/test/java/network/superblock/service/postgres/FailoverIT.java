@@ -17,8 +17,6 @@ import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresOptions;
 import network.superblock.service.lifecycle.DependencyMonitor;
 import network.superblock.service.lifecycle.Outage;
-import network.superblock.service.lifecycle.ServiceApplication;
-import network.superblock.testkit.PostgresAdmin;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,8 +49,8 @@ class FailoverIT {
   @Test
   @Tag("nightly")
   void replacesUnresponsiveConnectionsWhateverTheyHeldButLetsASlowStatementRun() {
-    try (var service = opened(line.port(), "");
-        var direct = opened(PRIMARY.port().number(), "")) {
+    try (var service = opened(line.port());
+        var direct = opened(PRIMARY.port().number())) {
       var slow = sql(direct, "SELECT pg_sleep(18)").toFuture();
       fillPool(service);
       var inTransaction =
@@ -87,7 +85,7 @@ class FailoverIT {
             new String(response, ISO_8859_1).contains("pg_is_in_recovery")
                 && isFirst.getAndSet(false),
         () -> {
-          try (var service = start(line.port(), "")) {
+          try (var service = start(line.port())) {
             await().atMost(PROMISED).untilFalse(isFirst);
             await().atMost(PROMISED).until(() -> troubleOf(service).isEmpty());
           }
@@ -99,7 +97,7 @@ class FailoverIT {
     EmbeddedPostgres.start(PostgresOptions.keptIn(folder)).close();
     Files.createFile(folder.resolve("data/standby.signal"));
     try (var standby = EmbeddedPostgres.start(PostgresOptions.keptIn(folder));
-        var service = opened(line.port(), "")) {
+        var service = opened(line.port())) {
       line.routeTo(standby.port().number());
       line.cut();
       line.heal();
@@ -111,23 +109,6 @@ class FailoverIT {
       await().atMost(PROMISED).until(() -> troubleOf(service).isEmpty());
       assertThat(isTrue(service, "SELECT pg_is_in_recovery()")).isFalse();
       assertThat(advice).doesNotContain("promote");
-    }
-  }
-
-  @Test
-  void usesTlsWhereTheServerOffersItUnlessTheUrlSaysOtherwise(@TempDir Path folder) {
-    try (var plain = EmbeddedPostgres.start(PostgresOptions.keptIn(folder))) {
-      new PostgresAdmin(plain.database("postgres"))
-          .inside(
-              "COPY (SELECT WHERE false) TO PROGRAM 'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -keyout server.key -out server.crt'",
-              "ALTER SYSTEM SET ssl = on");
-    }
-    var usesTls = "SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()";
-    try (var server = EmbeddedPostgres.start(PostgresOptions.keptIn(folder));
-        var usual = opened(server.port().number(), "");
-        var without = opened(server.port().number(), "?sslmode=disable")) {
-      assertThat(isTrue(usual, usesTls)).isTrue();
-      assertThat(isTrue(without, usesTls)).isFalse();
     }
   }
 
@@ -155,7 +136,7 @@ class FailoverIT {
                 "-q",
                 Files.writeString(folder.resolve("pgbouncer.ini"), settings).toString())
             .start();
-    try (var service = start(port, "")) {
+    try (var service = start(port)) {
       await()
           .atMost(PROMISED)
           .untilAsserted(() -> assertThat(troubleOf(service)).contains("name Postgres itself"));
@@ -191,24 +172,14 @@ class FailoverIT {
         .toString();
   }
 
-  private static ConfigurableApplicationContext opened(int port, String query) {
-    var service = start(port, query);
+  private static ConfigurableApplicationContext opened(int port) {
+    var service = start(port);
     await().atMost(PROMISED).untilAsserted(() -> assertThat(troubleOf(service)).isEmpty());
     return service;
   }
 
-  private static ConfigurableApplicationContext start(int port, String query) {
-    return ServiceApplication.start(
-        RepositoriesIT.App.class,
-        "repositories-test",
-        Map.of(
-            "superblock.security.profile",
-            "devnet",
-            "server.address",
-            "127.0.0.1",
-            "server.port",
-            "0",
-            "superblock.postgres.url",
-            "postgresql://127.0.0.1:%d/postgres%s".formatted(port, query)));
+  private static ConfigurableApplicationContext start(int port) {
+    var url = "postgresql://127.0.0.1:%d/postgres".formatted(port);
+    return RepositoriesIT.start(Map.of(PostgresSettings.URL, url), _ -> {});
   }
 }

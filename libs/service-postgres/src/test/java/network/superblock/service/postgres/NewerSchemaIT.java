@@ -16,7 +16,6 @@ import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.protocol.StoredFormat;
 import network.superblock.service.lifecycle.DependencyMonitor;
 import network.superblock.service.lifecycle.Outage;
-import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.service.lifecycle.ServiceStop;
 import network.superblock.testkit.SharedPostgres;
 import org.flywaydb.core.Flyway;
@@ -110,15 +109,10 @@ class NewerSchemaIT {
 
   private ConfigurableApplicationContext start(Map<String, String> more) {
     var settings = new HashMap<>(more);
-    settings.put("superblock.security.profile", "devnet");
-    settings.put("server.address", "127.0.0.1");
-    settings.put("server.port", "0");
     settings.put("superblock.postgres.url", database.url());
     settings.put("superblock.postgres.password", database.password());
     ServiceStop stop = (_, failure) -> stopped.complete(failure);
-    return ServiceApplication.start(
-        RepositoriesIT.App.class,
-        "repositories-test",
+    return RepositoriesIT.start(
         settings,
         context ->
             context.registerBean(

@@ -32,8 +32,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.r2dbc.repository.config.EnableR2dbcRepositories;
 import org.springframework.data.relational.core.mapping.Embedded;
@@ -84,23 +86,27 @@ class RepositoriesIT {
   static void start() {
     var database = SharedPostgres.databaseOf(RepositoriesIT.class);
     service =
-        ServiceApplication.start(
-            App.class,
-            "repositories-test",
+        start(
             Map.of(
-                "superblock.security.profile",
-                "devnet",
-                "server.address",
-                "127.0.0.1",
-                "server.port",
-                "0",
-                "superblock.postgres.url",
+                PostgresSettings.URL,
                 database.url(),
                 "superblock.postgres.username",
                 database.user(),
                 "superblock.postgres.password",
-                database.password()));
+                database.password()),
+            _ -> {});
     service.getBean(DependencyMonitor.class).opened().toCompletableFuture().join();
+  }
+
+  /** Starts a service that has only a database. */
+  static ConfigurableApplicationContext start(
+      Map<String, String> postgres,
+      ApplicationContextInitializer<GenericApplicationContext> beans) {
+    var settings = new TreeMap<>(postgres);
+    settings.put("superblock.security.profile", "devnet");
+    settings.put("server.address", "127.0.0.1");
+    settings.put("server.port", "0");
+    return ServiceApplication.start(App.class, "repositories-test", settings, beans);
   }
 
   @AfterAll

@@ -1,16 +1,12 @@
 package network.superblock.cli.network;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.network.NetworkSettings.Setting;
@@ -18,6 +14,7 @@ import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.NetworkId;
+import network.superblock.service.settings.PostgresUrl;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -26,11 +23,6 @@ import picocli.CommandLine.Spec;
 
 /** Validates the options of 'network init', and merges them into the saved settings. */
 final class InitOptions {
-
-  private static final Pattern POSTGRES =
-      Pattern.compile(
-          "postgres(?:ql)?://(?:(?<user>[^:@/]+)(?::(?<password>.+))?@)?"
-              + "(?<database>[-\\w.:,\\[\\]]+/[-\\w.]+(?:\\?(?!(?i:.*password))[-\\w.=&%]+)?)");
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -136,22 +128,19 @@ final class InitOptions {
 
   private void adoptPostgres(String text, NetworkFolder folder, NetworkSettings settings)
       throws IOException {
-    var url = POSTGRES.matcher(text);
-    if (!url.matches() || text.matches(".*%(?!\\p{XDigit}{2}).*")) {
-      throw usage("--postgres takes postgresql://user:password@host:5432/database. Write % as %25");
+    PostgresUrl url;
+    try {
+      url = PostgresUrl.parse("--postgres", text);
+    } catch (IllegalArgumentException e) {
+      throw usage(String.valueOf(e.getMessage()));
     }
-    settings.set(Setting.POSTGRES, "postgresql://" + url.group("database"));
-    if (url.group("user") != null) {
-      folder.write(folder.secret("postgres-username"), decoded(url.group("user")));
+    settings.set(Setting.POSTGRES, url);
+    if (url.user().isPresent()) {
+      folder.write(folder.secret("postgres-username"), url.user().get());
     }
-    if (url.group("password") != null) {
-      folder.write(folder.secret("postgres-password"), decoded(url.group("password")));
+    if (url.password().isPresent()) {
+      folder.write(folder.secret("postgres-password"), url.password().get());
     }
-  }
-
-  /** Percent-decodes a part of a URL. Unlike form decoding, it does not turn '+' into a space. */
-  private static String decoded(String part) {
-    return URLDecoder.decode(part.replace("+", "%2B"), UTF_8);
   }
 
   private void requireAll(NetworkSettings settings) {

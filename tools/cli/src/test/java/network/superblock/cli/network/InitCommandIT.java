@@ -76,7 +76,9 @@ class InitCommandIT {
     var settings = network.settings();
     assertThat(network.read("values.yaml"))
         .contains("replicationFactor: 1, minInsyncReplicas: 1 }", "runClients: true")
-        .contains("egressPorts: [" + network.proxy.port() + "]", "postgresql://db:5432/superblock")
+        .contains(
+            "egressPorts: [" + network.proxy.port() + "]",
+            "postgresql://db:5432/superblock" + NewNetwork.TLS)
         .contains(settings.get(Setting.REGISTRY), settings.get(Setting.GENESIS_HASH))
         .doesNotContain("sendXt");
     var blockTime = l1.call("eth_getBlockByNumber", "0x0", false).required("timestamp").asString();
@@ -280,7 +282,7 @@ class InitCommandIT {
   void explainsWrongOptionsWithoutShowingAPassword() {
     assertThat(network.init("--name a").err())
         .contains("needs --l1, --kafka, --postgres, --images");
-    var said = network.init("--postgres postgresql://db/superblock?password=s3cret");
+    var said = network.init("--postgres postgresql://db/superblock?sslpassword=s3cret");
     assertThat(said.code()).isEqualTo(Exit.USAGE);
     assertThat(said.err()).contains("--postgres takes").doesNotContain("s3cret");
   }

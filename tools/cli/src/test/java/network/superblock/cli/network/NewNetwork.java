@@ -23,6 +23,8 @@ public final class NewNetwork implements AutoCloseable {
 
   public static final Address MULTISIG = Address.fromHex("5a".repeat(20));
 
+  static final String TLS = "?sslmode=verify-full&sslrootcert=/etc/superblock/keys/postgres-ca.crt";
+
   final Path root;
   public final NodeProxy proxy = new NodeProxy();
   private final EthereumNode node;
@@ -56,7 +58,9 @@ public final class NewNetwork implements AutoCloseable {
   Terminal.Said plan(String more) {
     return init(
         "--name example --l1 %s/l1-token --images registry.example.org".formatted(proxy.url())
-            + " --postgres postgresql://app:p%40ss+word@db:5432/superblock "
+            + " --postgres postgresql://app:p%40ss+word@db:5432/superblock"
+            + TLS
+            + " "
             + more);
   }
 
