@@ -16,8 +16,9 @@ import org.springframework.validation.annotation.Validated;
 /**
  * The block store's settings.
  *
- * @param retention how long a block is kept after its superblock became final on L1; 0 keeps all
- *     blocks. A sequencer that was down for longer must get its older blocks elsewhere
+ * @param retention how long a block is kept after its superblock became final on L1, and how long
+ *     the backup of the slot topic lasts; 0 keeps all blocks. A sequencer that was down for longer
+ *     must get its older blocks elsewhere
  * @param clockTolerance how long before its timestamp a block may be sent. Must be at least the
  *     longest block time, because a candidate block is sent up to one block time early
  * @param verifyingClients the execution clients that re-execute each rollup's blocks, by chain id

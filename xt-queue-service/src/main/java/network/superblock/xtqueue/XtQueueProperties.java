@@ -18,7 +18,8 @@ import org.springframework.validation.annotation.Validated;
  * @param maxWaiting the maximum number of waiting xTs
  * @param maxPerSigner the maximum number of waiting xTs per signer
  * @param maxHeadStart the most by which a high tip can advance an xT's arrival time for ranking
- * @param retention how long an ended xT is kept; must exceed the depth of any settlement rollback
+ * @param retention how long an ended xT is kept; must exceed the depth of any settlement rollback.
+ *     Broken xTs are kept forever
  * @param maxOffers the maximum number of xTs that the leader loads for planning; it applies
  *     separately to xTs with and without reputation, and with and without an API key
  * @param maxOffersPerChain that maximum for a single rollup

@@ -147,6 +147,35 @@ class QueueStoreIT {
   }
 
   @Test
+  void keepsABrokenXtWholeAndStillDeletesEverythingAfterIt() throws SQLException {
+    try (var queue = new ManualRegistry().queue(network, "queue").start()) {
+      RunningService.of(queue).awaitReady();
+      queue.getBean(LeaderElection.class).stop();
+      var store = queue.getBean(QueueStore.class);
+      var now = network.clock().instant();
+      var lease = store.takeOver();
+      var requests = IntStream.range(0, BATCH).mapToObj(n -> request(n, CALLER, now)).toList();
+      store.admit(requests);
+      applyUntilFinalized(store, lease, 0, requests.stream().map(it -> it.xt().xt()).toList(), now);
+      var broken =
+          query("UPDATE xt SET status = 'BROKEN', slot = 2 WHERE sequence = 0 RETURNING seq")
+              .getFirst();
+      query("UPDATE inclusion SET slot = 2 WHERE sequence = 0 RETURNING 1");
+      query("UPDATE queue SET slot = 4 RETURNING 1");
+      var events = query("SELECT id FROM event WHERE xt = " + broken);
+
+      var later = now.plus(Duration.ofDays(3650));
+      assertThat(store.prune(lease, lease.position(), later)).isEqualTo(BATCH - 1);
+      assertThat(store.prune(lease, lease.position(), later)).isZero();
+
+      assertThat(query("SELECT seq FROM xt")).containsExactly(broken);
+      assertThat(query("SELECT id FROM event")).isNotEmpty().hasSameElementsAs(events);
+      assertThat(query("SELECT slot FROM inclusion")).containsExactly("2", "2");
+      assertThat(query("SELECT number FROM superblock")).containsExactly("1");
+    }
+  }
+
+  @Test
   void takesTheXtsOutOfVoidSuperblocksInBatches() throws SQLException {
     try (var queue = new ManualRegistry().queue(network, "queue").start()) {
       RunningService.of(queue).awaitReady();

@@ -26,7 +26,6 @@ import reactor.core.publisher.Mono;
 public final class BlockArchive implements StoredBlocks {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration SLOT_LOG_RETENTION = Duration.ofDays(1);
 
   // The most bytes of xTs that a rewind loads into memory from the dropped blocks.
   private static final long MAX_LOST_BYTES = 64L << 20;
@@ -131,12 +130,15 @@ public final class BlockArchive implements StoredBlocks {
   }
 
   /**
-   * Deletes old rows, and returns the number of deleted blocks. A retention of 0 keeps all blocks.
+   * Deletes old blocks and old records of the slot topic's backup, and returns the number of
+   * deleted blocks. A retention of 0 keeps everything.
    */
   public long prune(Duration retention, Instant now) {
-    var isShorter = retention.isPositive() && retention.compareTo(SLOT_LOG_RETENTION) < 0;
+    if (retention.isZero()) {
+      return 0;
+    }
     // Wait for the deletes without a timeout, because lowering the retention can make them slow.
-    slotLog.keepLast((isShorter ? retention : SLOT_LOG_RETENTION).toSeconds()).block();
-    return retention.isZero() ? 0 : requireNonNull(blocks.prune(now.minus(retention)).block());
+    slotLog.keepLast(retention.toSeconds()).block();
+    return requireNonNull(blocks.prune(now.minus(retention)).block());
   }
 }

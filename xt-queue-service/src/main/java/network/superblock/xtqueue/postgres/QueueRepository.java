@@ -264,12 +264,15 @@ interface QueueRepository extends Repository<XtRow, Long> {
       """)
   Mono<Void> saveSuperblocks(JsonRows rows, Instant now);
 
-  /** Deletes the oldest ended xTs whose deadline has passed, and returns how many. */
+  /**
+   * Deletes the oldest ended xTs whose deadline has passed, and returns how many. Keeps broken xTs,
+   * because their repair and any reimbursement have no deadline.
+   */
   @Query(
       """
       WITH old AS (
         DELETE FROM xt WHERE seq = ANY (ARRAY(
-          SELECT seq FROM xt WHERE ended_at < :before AND expires_at < :now
+          SELECT seq FROM xt WHERE ended_at < :before AND expires_at < :now AND status <> 'BROKEN'
           ORDER BY ended_at LIMIT :limit))
         RETURNING seq, chains, signers
       ),
@@ -291,8 +294,9 @@ interface QueueRepository extends Repository<XtRow, Long> {
       WITH reputations AS (DELETE FROM reputation WHERE updated_at < :reputationsBefore),
       signers AS (DELETE FROM signer WHERE waiting = 0),
       inclusions AS (
-        DELETE FROM inclusion
-        WHERE slot < least((SELECT min(slot) FROM xt), (SELECT slot FROM queue)))
+        DELETE FROM inclusion i
+        WHERE slot < least((SELECT min(slot) FROM xt WHERE status <> 'BROKEN'), (SELECT slot FROM queue))
+          AND NOT EXISTS (SELECT FROM xt WHERE xt.slot = i.slot AND xt.sequence = i.sequence))
       DELETE FROM superblock s
       WHERE seen_at < :before AND NOT EXISTS (SELECT FROM xt WHERE xt.superblock = s.number)
       """)

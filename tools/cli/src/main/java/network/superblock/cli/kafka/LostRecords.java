@@ -86,7 +86,7 @@ public record LostRecords(long from, long next) {
     if (from > 0 && !endsLikeTheCopy(broker, blockStore)) {
       throw new RefusedException(
           "a service wrote to sbcp.slot after the loss, so the lost records no longer fit. Run"
-              + " superblock restore-log --rebuild, which replaces the topic with the copy of its last day. Save the topic first, with superblock replay --save");
+              + " superblock restore-log --rebuild, which replaces the topic with the copy in block-store-service. Save the topic first, with superblock replay --save");
     }
     try (var producer = producer(broker)) {
       append(producer, blockStore, progress);

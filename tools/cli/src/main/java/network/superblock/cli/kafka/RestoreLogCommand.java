@@ -22,7 +22,7 @@ public final class RestoreLogCommand implements Callable<Integer> {
   @Option(
       names = "--rebuild",
       description = {
-        "recreate the topic from the copy of the last day;",
+        "recreate the topic from the whole copy;",
         "use this if a service wrote to the topic after the loss"
       })
   private boolean rebuild;
