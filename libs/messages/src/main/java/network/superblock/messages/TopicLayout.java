@@ -41,6 +41,16 @@ public record TopicLayout(
     }
   }
 
+  /** Returns the default replication factor on a cluster of this many brokers. */
+  public static short replicationFactorFor(int brokers) {
+    return (short) Math.min(3, brokers);
+  }
+
+  /** Returns the default {@code min.insync.replicas}, with which one broker can restart. */
+  public static int minInsyncReplicasFor(int replicationFactor) {
+    return Math.max(1, replicationFactor - 1);
+  }
+
   /** Returns every topic, each followed by its dead-letter topic. */
   public List<Definition> definitions() {
     return Arrays.stream(Topic.values())

@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.superblock.messages.Topic;
-import network.superblock.messages.TopicLayout;
 import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.service.lifecycle.Dependency;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaFuture;
@@ -38,16 +38,16 @@ final class KafkaBroker implements Dependency, AutoCloseable {
   private static final Duration RECENTLY = Duration.ofSeconds(1);
 
   private final ClientSettings settings;
-  private final TopicLayout layout;
-  private final boolean mayCreate;
+  private final TopicProperties topics;
+  private final int partitions;
   private @Nullable Admin admin;
   private boolean closed;
   private volatile long recordReadAt = System.nanoTime() - RECENTLY.toNanos();
 
   KafkaBroker(ClientSettings settings, TopicProperties topics, int partitions) {
     this.settings = settings;
-    this.layout = topics.layout(partitions);
-    this.mayCreate = topics.create();
+    this.topics = topics;
+    this.partitions = partitions;
   }
 
   @Override
@@ -59,15 +59,14 @@ final class KafkaBroker implements Dependency, AutoCloseable {
   public void open() throws Exception {
     var present = admin().listTopics().names().get();
     var missing =
-        layout.definitions().stream()
-            .filter(topic -> !present.contains(topic.name()))
-            .map(
-                it -> new NewTopic(it.name(), it.partitions(), it.replicas()).configs(it.configs()))
+        Stream.of(Topic.values())
+            .flatMap(topic -> Stream.of(topic.topicName(), topic.deadLetterTopicName()))
+            .filter(name -> !present.contains(name))
             .toList();
-    if (!missing.isEmpty() && !mayCreate) {
+    if (!missing.isEmpty() && !topics.create()) {
       throw new IllegalStateException(
           "topics are missing, or its Kafka user may not see them: "
-              + missing.stream().map(NewTopic::name).toList()
+              + missing
               + "; create them with ./superblock topics, and let the user describe them");
     }
     if (!missing.isEmpty()) {
@@ -111,7 +110,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
 
   /** Returns the network's number of partitions for topics that are keyed by chain. */
   int partitions() {
-    return layout.partitions();
+    return partitions;
   }
 
   /** Lists the partitions that the network uses, without any that somebody has added later. */
@@ -181,7 +180,16 @@ final class KafkaBroker implements Dependency, AutoCloseable {
     }
   }
 
-  private void create(List<NewTopic> missing) throws Exception {
+  private void create(List<String> names) throws Exception {
+    // Also count the brokers that are down, or a topic would keep too few replicas forever.
+    var all = new DescribeClusterOptions().includeFencedBrokers(true);
+    var brokers = admin().describeCluster(all).nodes().get().size();
+    var missing =
+        topics.layout(partitions, brokers).definitions().stream()
+            .filter(topic -> names.contains(topic.name()))
+            .map(
+                it -> new NewTopic(it.name(), it.partitions(), it.replicas()).configs(it.configs()))
+            .toList();
     for (var created : admin().createTopics(missing).values().values()) {
       try {
         created.get();

@@ -21,11 +21,13 @@ import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.command.UnreachableException;
 import network.superblock.cli.kafka.Broker;
+import network.superblock.cli.kafka.Replication;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.KeyFile;
+import network.superblock.protocol.Redaction;
 
 /** Runs the {@code doctor} command's health checks, and suggests a fix for each failure. */
 final class Doctor {
@@ -39,7 +41,7 @@ final class Doctor {
 
   private Doctor() {}
 
-  /** Checks that the brokers respond and each topic exists. */
+  /** Checks that the brokers respond, and that each topic exists and has enough replicas. */
   static List<Finding> kafka(Broker broker) {
     var subject = "kafka " + broker.bootstrapServers();
     try {
@@ -57,6 +59,7 @@ final class Doctor {
                       + " If the topic was lost, read docs/operators/backup.md before you create it"));
         }
       }
+      findings.add(Replication.check(broker, topics.values()));
       return findings;
     } catch (UnreachableException e) {
       return List.of(Finding.bad(subject, "does not respond", e));
@@ -145,8 +148,8 @@ final class Doctor {
       var version = connection.getMetaData().getDatabaseProductVersion();
       return Finding.good(subject, "responds, version " + version);
     } catch (SQLException e) {
-      return Finding.bad(
-          subject, String.valueOf(e.getMessage()), "check host, port, user, password and database");
+      var reason = String.valueOf(e.getMessage()).replace(url, Redaction.ofUrl(url));
+      return Finding.bad(subject, reason, "check host, port, user, password and database");
     }
   }
 

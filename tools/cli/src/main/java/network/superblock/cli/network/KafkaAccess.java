@@ -16,6 +16,7 @@ import network.superblock.cli.kafka.Broker;
 import network.superblock.cli.kafka.KafkaOption;
 import network.superblock.cli.network.NetworkSettings.Setting;
 import network.superblock.contracts.PublisherRole;
+import network.superblock.messages.TopicLayout;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.KafkaException;
@@ -133,13 +134,12 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
     if (usesClientCertificate()) {
       yaml.append("  clientCertificate: true\n");
     }
-    // Keep Kafka's min.insync.replicas below the replication factor, so that one broker can restart
-    // without an outage.
-    var copies = Math.min(3, Integer.parseInt(settings.get(Setting.KAFKA_BROKERS)));
+    var copies =
+        TopicLayout.replicationFactorFor(Integer.parseInt(settings.get(Setting.KAFKA_BROKERS)));
     var users = isScram() ? ", acls: true, users: true" : "";
     return yaml
         + "  topics: { replicationFactor: %d, minInsyncReplicas: %d%s }\n"
-            .formatted(copies, Math.max(1, copies - 1), users);
+            .formatted(copies, TopicLayout.minInsyncReplicasFor(copies), users);
   }
 
   private List<String> users() {
