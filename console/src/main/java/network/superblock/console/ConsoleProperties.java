@@ -8,6 +8,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.api.network.NetworkReport.Kind;
+import network.superblock.protocol.Redaction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -55,7 +56,7 @@ public record ConsoleProperties(
       if (explorer != null && !isWebAddress(explorer)) {
         throw new IllegalArgumentException(
             "console.sequencers[].explorer must be http(s)://host, and may have a path: "
-                + explorer);
+                + Redaction.ofUrl(explorer));
       }
     }
 
@@ -120,7 +121,7 @@ public record ConsoleProperties(
     }
     if (!isWebAddress(address) || address.getRawPath().length() > 1) {
       throw new IllegalArgumentException(
-          setting + " must be http(s)://host:port and nothing more:  " + address);
+          setting + " must be http(s)://host:port and nothing more: " + Redaction.ofUrl(address));
     }
   }
 

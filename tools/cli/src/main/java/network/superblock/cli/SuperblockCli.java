@@ -26,6 +26,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.Signature;
+import network.superblock.protocol.Redaction;
 import network.superblock.protocol.XtId;
 import org.apache.kafka.common.KafkaException;
 import picocli.AutoComplete.GenerateCompletion;
@@ -99,7 +100,7 @@ public final class SuperblockCli {
         .registerConverter(Signature.class, text -> new Signature(Bytes.fromHex(text)))
         .setParameterExceptionHandler(SuperblockCli::explain)
         .setExecutionExceptionHandler((e, line, _) -> {
-          line.getErr().println("superblock: " + words(e));
+          line.getErr().println("superblock: " + Redaction.ofText(words(e)));
           return switch (e) {
             case UnreachableException _, NodeException.Unreachable _, KafkaException _ ->
                 Exit.UNREACHABLE;
@@ -125,8 +126,8 @@ public final class SuperblockCli {
 
   private static URI address(String text) {
     if (!text.matches("https?://\\S+")) {
-      throw new TypeConversionException(
-          "'" + text + "' is not a URL. Write one such as http://host:8080");
+      // Do not quote the text, because it may contain an API key.
+      throw new TypeConversionException("it is not a URL. Write one such as http://host:8080");
     }
     return URI.create(text);
   }
@@ -141,7 +142,7 @@ public final class SuperblockCli {
   /** Prints only the usage error, because the full help text would bury it. */
   private static int explain(ParameterException e, String[] words) {
     var line = e.getCommandLine();
-    line.getErr().println("superblock: " + e.getMessage());
+    line.getErr().println("superblock: " + Redaction.ofText(String.valueOf(e.getMessage())));
     UnmatchedArgumentException.printSuggestions(e, line.getErr());
     line.getErr()
         .printf("Run '%s --help' to see the usage%n", line.getCommandSpec().qualifiedName());

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Against responses as the services give them. */
 @Timeout(120)
@@ -303,7 +305,7 @@ class ServicesTest {
         .contains("slots")
         .contains("--help' to see the usage");
     assertThat(Terminal.run("slots", "--url", "127.0.0.1:8081").err())
-        .contains("'127.0.0.1:8081' is not a URL. Write one such as http://host:8080");
+        .contains("'--url': it is not a URL. Write one such as http://host:8080");
     responses.put("/api/v1/chains/7/blocks?limit=20", "{\"items\":[]}");
     responses.put(
         "/api/v1/rollups",
@@ -313,6 +315,24 @@ class ServicesTest {
     var noChain = Terminal.run("blocks", "7", "--url", url());
     assertThat(noChain.code()).isEqualTo(Exit.NO);
     assertThat(noChain.err()).contains("no blocks of chain 7; the network's rollups are 1, 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "slots --url http://user:SECRET@%s",
+        "slots --url http://%s/SECRET|",
+        "slots --url %s/v2/SECRET",
+        "slots http://%s/v2/SECRET",
+        "doctor --url http://%s --l1 http://%<s/v2/SECRET --l2 http://%<s?key=SECRET",
+        "doctor --url http://%s --json --l1 http://user:SECRET@%<s",
+        "doctor --url http://%s --postgres postgresql://user:SECRET@%<s/db",
+        "doctor --url http://%s --postgres %<s/db?password=SECRET"
+      })
+  void noErrorShowsTheSecretOfAUrl(String command) {
+    var ran = Terminal.run(command.formatted("127.0.0.1:" + Port.findFree().number()).split(" "));
+    assertThat(ran.code()).isNotEqualTo(Exit.OK);
+    assertThat(ran.out() + ran.err()).isNotBlank().doesNotContain("SECRET");
   }
 
   @Test

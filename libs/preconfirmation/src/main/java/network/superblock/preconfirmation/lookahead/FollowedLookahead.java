@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import network.superblock.preconfirmation.ssz.UInt256;
+import network.superblock.protocol.Redaction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -105,7 +106,10 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
 
   private void failed(Throwable failure) {
     if (!hasWarned) {
-      log.warn("the schedule at {} is not followed: {}", source.address(), failure.getMessage());
+      log.warn(
+          "the schedule at {} is not followed: {}",
+          Redaction.ofUrl(source.address()),
+          Redaction.ofText(String.valueOf(failure.getMessage())));
     }
     hasWarned = true;
     firstFetchDone.countDown();
@@ -129,7 +133,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
 
   private void followed() {
     if (hasWarned) {
-      log.info("the schedule at {} is followed again", source.address());
+      log.info("the schedule at {} is followed again", Redaction.ofUrl(source.address()));
     }
     hasWarned = false;
   }

@@ -2,6 +2,7 @@ package network.superblock.preconfirmation.lookahead;
 
 import java.net.URI;
 import java.time.Duration;
+import network.superblock.protocol.Redaction;
 
 /**
  * The URL of a signer schedule and the timeouts for reading it.
@@ -23,10 +24,10 @@ public record ScheduleSource(
   public ScheduleSource {
     if (address.getHost() == null || !address.getScheme().matches("https?")) {
       throw new IllegalArgumentException(
-          "a schedule is read from an http(s) address such as https://host/schedule, not from "
-              + address);
+          "a schedule is read from an http(s) address with a host, not from "
+              + Redaction.ofUrl(address));
     }
-    // The signer schedule's URL is logged, so it must not contain credentials.
+    // The JDK's HTTP client would silently ignore credentials in the URL.
     if (address.getUserInfo() != null) {
       throw new IllegalArgumentException("the schedule's address must not hold a password");
     }

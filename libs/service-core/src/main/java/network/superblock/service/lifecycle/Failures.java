@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
+import network.superblock.protocol.Redaction;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /** Explains a failure in one line. */
@@ -24,13 +25,13 @@ public final class Failures {
 
   private Failures() {}
 
-  /** Describes an exception in one line: its root cause, and the remedy if one is known. */
+  /** Describes an exception in one line: its root cause without secrets, and any known remedy. */
   public static String describe(Throwable failure) {
     var causes = causes(failure).toList().reversed();
     var message = causes.getFirst().getMessage();
     var name = causes.getFirst().getClass().getSimpleName();
     var text = message == null || message.isBlank() ? name : name + ": " + message;
-    var line = text.replaceAll("\\s+", " ").strip();
+    var line = Redaction.ofText(text).replaceAll("\\s+", " ").strip();
     var shown = line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "...";
     var remedies = causes.stream().map(Failures::remedy).filter(remedy -> !remedy.isEmpty());
     return remedies.findFirst().map(remedy -> shown + "; " + remedy).orElse(shown);

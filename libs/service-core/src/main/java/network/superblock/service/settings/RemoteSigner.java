@@ -16,9 +16,9 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.Signature;
 import network.superblock.ethereum.signature.Signer;
+import network.superblock.protocol.Redaction;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.UnavailableException;
-import org.springframework.web.util.UriComponentsBuilder;
 
 /** Requests each signature from a remote signer, via Web3Signer's {@code eth1/sign}. Blocks. */
 final class RemoteSigner implements Signer {
@@ -107,9 +107,7 @@ final class RemoteSigner implements Signer {
    * logs print only the innermost one and would hide this message.
    */
   private UnavailableException unavailable(String what) {
-    // Show only the URL's origin, because its other parts may contain an access token.
-    var origin =
-        UriComponentsBuilder.fromUri(endpoint).userInfo(null).replacePath("").replaceQuery("");
-    return new UnavailableException("the signer at " + origin.toUriString() + " " + what);
+    return new UnavailableException(
+        "the signer at " + Redaction.ofUrl(properties.url()) + " " + what);
   }
 }

@@ -16,4 +16,11 @@ class ReasonTest {
             "ConnectException: Connection refused; check that it runs, and its address in the"
                 + " service's settings");
   }
+
+  @Test
+  void aUrlInALibrarysMessageLosesItsSecrets() {
+    var failure = new IllegalStateException("cannot reach jdbc:postgresql://u:SECRET@db:5432/s");
+    assertThat(Failures.describe(failure))
+        .isEqualTo("IllegalStateException: cannot reach jdbc:postgresql://db:5432/...");
+  }
 }

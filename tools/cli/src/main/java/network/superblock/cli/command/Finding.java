@@ -1,6 +1,7 @@
 package network.superblock.cli.command;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import network.superblock.protocol.Redaction;
 
 /**
  * The result of one check of the {@code doctor} command.
@@ -12,14 +13,19 @@ public record Finding(String subject, boolean good, String what, String remedy) 
 
   private static final int MAX_LENGTH = 2_000;
 
-  /** Strips control characters, so that a remote sequencer cannot inject terminal escapes. */
+  /**
+   * Redacts URLs, and strips control characters so that a remote sequencer cannot inject terminal
+   * escapes.
+   */
   public Finding {
+    subject = Redaction.ofText(subject);
     what = printable(what);
     remedy = printable(remedy);
   }
 
   static String printable(String text) {
-    var shown = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text;
+    var safe = Redaction.ofText(text);
+    var shown = safe.length() > MAX_LENGTH ? safe.substring(0, MAX_LENGTH) + "..." : safe;
     return shown.replaceAll("\\p{Cc}", " ");
   }
 

@@ -12,7 +12,8 @@ public final class L1Option {
       names = "--l1",
       paramLabel = "<url>",
       defaultValue = "${env:SUPERBLOCK_L1:-http://127.0.0.1:18545}",
-      description = "L1's JSON-RPC (${DEFAULT-VALUE})")
+      // The help does not show the actual default, because SUPERBLOCK_L1 may contain an API key.
+      description = "L1's JSON-RPC (http://127.0.0.1:18545)")
   private URI url = URI.create("");
 
   public URI url() {

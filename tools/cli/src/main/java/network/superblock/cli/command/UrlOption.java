@@ -10,7 +10,7 @@ public final class UrlOption {
       names = "--url",
       paramLabel = "<url>",
       defaultValue = "${env:SUPERBLOCK_URL:-http://127.0.0.1:8080}",
-      description = "the network's URL; or set SUPERBLOCK_URL (${DEFAULT-VALUE})")
+      description = "the network's URL; or set SUPERBLOCK_URL (http://127.0.0.1:8080)")
   private URI url = URI.create("");
 
   public URI url() {
