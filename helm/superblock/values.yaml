@@ -81,7 +81,7 @@ defaults:
     tag: "" # -- Empty: the chart's appVersion
     digest: "" # -- sha256:..., instead of the tag; set it under `services.<name>`
     pullPolicy: IfNotPresent # -- Always, IfNotPresent or Never
-  config: {} # -- Merged into the service's Spring configuration
+  config: {} # -- Merged into the service's Spring configuration; see docs/reference/settings.md
   # In a small pod the JVM would choose the serial collector, whose pauses delay blocks.
   jvmOptions: -XX:+UseG1GC -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError -XX:+UseTransparentHugePages # -- Options of the JVM
   optimizingCompiler: true # -- Set to false to run only the JVM's C1 compiler, which warms up sooner
@@ -120,7 +120,7 @@ ingress:
   className: "" # -- Its ingressClassName
   annotations: {} # -- Its annotations
   hosts: [] # -- A list of `{host, service}`; the default service is the console
-  tls: [] # -- As in an Ingress's spec
+  tls: [] # -- As in an Ingress's spec; it must cover every host
 networkPolicy:
   enabled: true # -- Refuses all traffic that the services do not need
   clients: [] # -- Peers that may use HTTP. Empty: the release's namespace
@@ -133,6 +133,11 @@ serviceMonitor: { enabled: false, interval: 15s, labels: {} } # -- Metrics for t
 prometheusRule: { enabled: false, labels: {} } # -- Alert rules for the Prometheus operator
 dashboards: { enabled: false, label: grafana_dashboard } # -- ConfigMaps for Grafana's sidecar
 
+# Helm refuses each of these setups unless its value is true. See docs/operators/security.md.
+insecure:
+  sharedKafka: false # -- Allows a Kafka that other teams use without logins, TLS or ACLs
+  ingressWithoutTls: false # -- Allows an Ingress that takes API keys over plain HTTP
+  publicDevnet: false # -- Allows an Ingress for the trial network, where anybody is an admin
 checks:
   secrets: true # -- Helm refuses to go on while an entry is missing. Set to false for Secrets that come later
   imagePullSeconds: 180 # -- An upgrade fails before it replaces a pod if its images do not start within this time

@@ -32,4 +32,7 @@ networkPolicy:
   opNodes:
     - podSelector: { matchLabels: { app.kubernetes.io/name: op-node } }
     - podSelector: { matchLabels: { app.kubernetes.io/name: op-batcher } } # it sends its throttle to the same port
-ingress: { enabled: true, hosts: [{ host: rpc.other-team.example, service: sequencer-902 }] }
+ingress:
+  enabled: true
+  hosts: [{ host: rpc.other-team.example, service: sequencer-902 }]
+  tls: [{ hosts: [rpc.other-team.example], secretName: rpc-tls }]

@@ -16,4 +16,7 @@ services:
   sequencer:
     enabled: true
     config: { superblock: { sequencer: { publisher: "https://superblock.example.org" } } }
-ingress: { enabled: true, hosts: [{ host: rpc.other-team.example, service: sequencer-902 }] }
+ingress:
+  enabled: true
+  hosts: [{ host: rpc.other-team.example, service: sequencer-902 }]
+  tls: [{ hosts: [rpc.other-team.example], secretName: rpc-tls }]

@@ -1,4 +1,4 @@
-{{/* A service's Spring configuration, before its `config` is merged in. It holds no secret. */}}
+{{/* A service's Spring configuration, before its `config` is merged in and its secrets are moved out. */}}
 {{- define "superblock.config" -}}
 {{- $values := .root.Values }}
 {{- $name := .service.name }}

@@ -76,3 +76,55 @@ a cluster responds with a list even if that is empty, and `helm template` gets n
   {{- fail (printf "Keys are missing in the namespace %s.\n%s\n%s" $.Release.Namespace (join "\n" .) $advice) }}
 {{- end }}
 {{- end }}
+
+{{/*
+Returns "true" if a setting may hold a secret: (list <name> <value as text>). Providers put keys into a URL's user info,
+path and query, so a URL counts if it has more than a scheme, a host and a port.
+*/}}
+{{- define "superblock.isSecret" -}}
+{{- $name := first . | lower | replace "-" "" | replace "_" "" }}
+{{- $byName := regexMatch `(\.(api|coordinator|keystore|private)?keys?|password|jaas\.config|\.headers\..*)$` $name }}
+{{- if or $byName (regexMatch `(?i)://.*@|password=|(http|ws)s?://[^/?#]*[/?#].` (last .)) }}true{{ end }}
+{{- end }}
+
+{{/*
+Moves the secrets of a Spring configuration into a dict of environment variables, and leaves placeholders behind:
+(list <the configuration's name> <configuration> <dict>). It changes the last two.
+*/}}
+{{- define "superblock.moveSecrets" -}}
+{{- $secrets := last . }}
+{{- $config := index . 1 }}
+{{- range $key, $value := $config }}
+  {{- $name := print (first $) "." $key }}
+  {{- $items := kindIs "slice" $value | ternary $value (list $value) | compact }}
+  {{- if kindIs "map" (first $items) }}
+    {{- range $items }}{{ include "superblock.moveSecrets" (list $name . $secrets) }}{{ end }}
+  {{- else if and $items (include "superblock.isSecret" (list $name (join "," $items))) }}
+    {{- $variable := printf "CONFIG_SECRET_%d" (len $secrets) }}
+    {{- $_ := set $secrets $variable (join "," $items) }}
+    {{- $_ := set $config $key (printf "${%s}" $variable) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The Secret of a pod that holds what `superblock.moveSecrets` has moved: (list $ "slot-service" <dict>). */}}
+{{- define "superblock.movedSecrets" -}}
+{{- with last . }}
+---
+apiVersion: v1
+kind: Secret
+{{ include "superblock.metadata" (slice $ 0 2) }}
+data:
+  {{- range $variable, $value := . }}
+  {{ $variable }}: {{ b64enc $value | quote }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The environment variables that read that Secret. It takes the same list. */}}
+{{- define "superblock.movedVariables" -}}
+{{- $secret := include "superblock.nameOf" (slice . 0 2) }}
+{{- range $variable, $_ := last . }}
+- { name: {{ $variable }}, valueFrom: { secretKeyRef: { name: {{ $secret }}, key: {{ $variable }} } } }
+{{- end }}
+{{- end }}

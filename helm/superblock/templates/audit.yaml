@@ -3,6 +3,16 @@
 {{- $cli := include "superblock.cli" . | fromJson }}
 {{- $metadata := include "superblock.metadata" (list . "audit") }}
 {{- $selector := include "superblock.selector" (list . "audit") | fromYaml }}
+{{- $secrets := dict }}
+{{- $rollups := list }}
+{{- range .Values.audit.rollups }}
+  {{- $rollup := dict "url" . }}
+  {{- include "superblock.moveSecrets" (list "audit" $rollup $secrets) }}
+  {{- /* Kubernetes expands $(NAME) in an argument. */}}
+  {{- $rollups = append $rollups (regexReplaceAll `^\$\{(.*)\}$` $rollup.url "$$(${1})") }}
+{{- end }}
+{{- include "superblock.movedSecrets" (list . "audit" $secrets) }}
+---
 apiVersion: v1
 kind: Service
 {{ $metadata }}
@@ -22,7 +32,7 @@ spec:
     metadata:
       {{- $labels := include "superblock.labels" (list . "audit") | fromYaml }}
       labels: {{- merge $labels $cli.podLabels | toYaml | nindent 8 }}
-      annotations: {{ toJson $cli.podAnnotations }}
+      annotations: {{ merge (dict "checksum/config" (toJson $secrets | sha256sum)) $cli.podAnnotations | toJson }}
     spec: {{- include "superblock.pod" (list . $cli) | nindent 6 }}
       serviceAccountName: {{ include "superblock.fullname" . }}
       containers:
@@ -38,13 +48,14 @@ spec:
             {{- range .Values.audit.tokens }}
             - {{ print "--token=" . | quote }}
             {{- end }}
-            {{- range .Values.audit.rollups }}
+            {{- range $rollups }}
             - {{ print "--rollup=" . | quote }}
             {{- end }}
           env:
             - { name: JAVA_TOOL_OPTIONS, value: "-XX:MaxRAMPercentage=66 -XX:+ExitOnOutOfMemoryError" }
             - name: SUPERBLOCK_L1
               valueFrom: { secretKeyRef: {{ include "superblock.key" (list . "audit-l1-url") }} }
+            {{- include "superblock.movedVariables" (list . "audit" $secrets) | indent 12 }}
           ports: [{ name: http, containerPort: 8080, protocol: TCP }]
           readinessProbe: { httpGet: { path: /actuator/prometheus, port: http } }
           volumeMounts: [{ name: tmp, mountPath: /tmp }]

@@ -7,14 +7,18 @@
 {{- $alone := and .single (ne $name "superblock-service") }}
 {{- $devnet := eq $name "devnet" }}
 {{- $image := include "superblock.image" (list $ .) }}
+{{- $config := deepCopy .config }}
+{{- $secrets := dict }}
 {{- if not $devnet }}
+{{- include "superblock.moveSecrets" (list "" $config $secrets) }}
+{{- include "superblock.movedSecrets" (list $ $name $secrets) }}
 ---
 apiVersion: v1
 kind: ConfigMap
 {{ $metadata }}
 data:
   # JSON quotes every address. In YAML, Spring would read 0x... as a number.
-  config.yml: | {{- toPrettyJson .config | nindent 4 }}
+  config.yml: | {{- toPrettyJson $config | nindent 4 }}
 {{- end }}
 ---
 apiVersion: v1
@@ -79,6 +83,7 @@ spec:
             {{- range $variable, $entry := .variables }}
             - { name: {{ $variable }}, valueFrom: { secretKeyRef: {{ include "superblock.key" (list $ $entry) }} } }
             {{- end }}
+            {{- include "superblock.movedVariables" (list $ $name $secrets) | indent 12 }}
             {{- with .extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
           ports:
             - { name: http, containerPort: 8080, protocol: TCP }

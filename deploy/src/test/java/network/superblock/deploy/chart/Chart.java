@@ -3,8 +3,10 @@ package network.superblock.deploy.chart;
 import com.marcnuri.helm.Helm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
 import network.superblock.deploy.YamlFile;
@@ -53,6 +55,13 @@ final class Chart {
           .findFirst()
           .orElseThrow()
           .at("/spec/template");
+    }
+
+    /** Returns the value of a {@code secretKeyRef} that names one of the chart's own Secrets. */
+    String secret(JsonNode reference) {
+      var data = named("Secret", reference.path("name").asString()).path("data");
+      var encoded = data.path(reference.path("key").asString()).asString();
+      return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
     }
 
     JsonNode named(String kind, String name) {
@@ -138,7 +147,7 @@ final class Chart {
   }
 
   private static String[] rollups(int count) {
-    return IntStream.rangeClosed(1, count)
+    return IntStream.range(1000, 1000 + count)
         .mapToObj(i -> "rollups.%d.mailbox=0x%040x".formatted(i, i))
         .toArray(String[]::new);
   }

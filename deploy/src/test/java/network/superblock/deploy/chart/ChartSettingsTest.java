@@ -3,8 +3,10 @@ package network.superblock.deploy.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
+import java.net.URI;
 import java.util.Map;
 import java.util.TreeMap;
+import network.superblock.blockstore.BlockStoreProperties;
 import network.superblock.deploy.settings.KnownSettings;
 import network.superblock.deploy.settings.ServiceEnvironment;
 import network.superblock.relayer.RelayerProperties;
@@ -79,6 +81,20 @@ class ChartSettingsTest {
   }
 
   @Test
+  void aUrlWithAKeyReachesItsServiceThroughASecret() {
+    var node = "https://node-${HOSTNAME}/v2/key";
+    var postgres = "postgresql://db/s?sslmode=verify-full&sslrootcert=/etc/ssl/ca.crt&password=p";
+    var store =
+        environment(
+            Chart.render(
+                Chart.PRODUCTION, "rollups.902.trustedNode=" + node, "postgres.url=" + postgres),
+            "block-store-service");
+    assertThat(store.bind("block-store", BlockStoreProperties.class).trustedNodes())
+        .containsEntry(902L, URI.create("https://node-pod/v2/key"));
+    assertThat(store.get("superblock.postgres.url")).isEqualTo(postgres);
+  }
+
+  @Test
   void theRelayerTakesItsKeysFromTheSecret() {
     var relayer =
         environment(Chart.production(), "relayer-service").bind("relayer", RelayerProperties.class);
@@ -134,18 +150,21 @@ class ChartSettingsTest {
     var variables = new TreeMap<String, String>();
     variables.put("HOSTNAME", "pod");
     for (var variable : container.path("env")) {
-      variables.put(variable.path("name").asString(), value(variable));
+      variables.put(variable.path("name").asString(), value(rendered, variable));
     }
     var file = rendered.named("ConfigMap", "one-superblock-" + service).at("/data/config.yml");
     return new ServiceEnvironment(container.path("name").asString(), file.asString(), variables);
   }
 
-  private static String value(JsonNode variable) {
+  private static String value(Chart.Rendered rendered, JsonNode variable) {
     if (variable.has("value")) {
       return variable.path("value").asString();
     }
     if (variable.at("/valueFrom/fieldRef").isObject()) {
       return "0";
+    }
+    if (variable.path("name").asString().startsWith("CONFIG_SECRET_")) {
+      return rendered.secret(variable.at("/valueFrom/secretKeyRef"));
     }
     assertThat(variable.path("name").asString()).matches(KNOWN::hasVariable);
     return SECRET + variable.at("/valueFrom/secretKeyRef/key").asString();

@@ -246,7 +246,7 @@ class ChartTest {
   @Test
   void aPodGetsOnlyItsOwnKeys() {
     var rendered = Chart.render(Chart.PRODUCTION, "keys.existingSecret=ours");
-    assertThat(rendered.of("Secret")).isEmpty();
+    assertThat(names(rendered.of("Secret"))).doesNotContain("ours", "one-superblock-keys");
     var slot = rendered.pod("slot-service");
     assertThat(slot.findValue("projected").findValuesAsString("path"))
         .containsExactlyInAnyOrder("slot-service.key", "api-keys");
@@ -272,6 +272,7 @@ class ChartTest {
         .containsExactlyInAnyOrder(
             "relayer-service.keys",
             "relayer-service.api-key",
+            "CONFIG_SECRET_0", // the tracing endpoint
             "postgres-username",
             "password",
             "migrator-username",

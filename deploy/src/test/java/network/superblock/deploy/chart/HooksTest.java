@@ -42,7 +42,11 @@ class HooksTest {
         .contains("--users=/etc/superblock/keys", "--rollup=900", "--rollup=902")
         .contains("--rollup-quota-mib=32");
     var plain =
-        Chart.render(Chart.PRODUCTION, "kafka.topics.acls=false", "kafka.topics.users=false");
+        Chart.render(
+            Chart.PRODUCTION,
+            "kafka.topics.acls=false",
+            "insecure.sharedKafka=true",
+            "kafka.topics.users=false");
     assertThat(plain.named("Job", TOPICS).toString())
         .doesNotContain("--acls", "--rollup-quota-mib", "--users", "slot-service.jaas");
   }

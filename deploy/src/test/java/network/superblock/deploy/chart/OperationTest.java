@@ -86,7 +86,7 @@ class OperationTest {
     "rollups.902.verifier=http://user:1@verifier:7551/path:2, 7551",
     "rollups.902.trustedNode=http://[::1]:7545, 7545",
     "rollups.902.sequencerUrl=https://other:8080, 8080",
-    "services.slot-service.config.signer=http://signer:9000, 9000",
+    "services.slot-service.config.superblock.identity.signer.url=http://signer:9000, 9000",
     "'postgres.url=postgresql://a:5432,b:5433/superblock', 5433",
     "keys.values.l1-url=https://l1:18545/token, 18545"
   })

@@ -1,9 +1,15 @@
 package network.superblock.deploy.chart;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,11 +48,66 @@ class RefusedValuesTest {
     "kafka.protocol=SSL, kafka.topics.users needs",
     "kafka.protocol=TLS, /kafka/protocol",
     "network.partitions=0, partitions",
-    "postgres.url=jdbc:postgresql://host/db, /postgres/url",
+    "postgres.url=jdbc:postgresql://host/db, postgres.url must be",
+    "l1.registry=0x0000000000000000000000000000000000000000, /l1/registry",
+    "l1.chainId=901, l1.chainId must not",
+    "l1.deployedAt=9007199254740993, l1.deployedAt is too large",
+    "network.genesis=2026-02-30T00:00:11Z, network.genesis is not a date",
+    "network.sealCutover=1m, network.sealCutover must be shorter than network.slotDuration",
+    "network.scpTimer=8000ms, network.scpTimer must be shorter than network.sealCutover",
+    "kafka.topics.replicationFactor=1, kafka.topics.minInsyncReplicas must not",
+    "kafka.bootstrapServers=kafka:90933, kafka.bootstrapServers needs ports",
+    "defaults.resources.limits.memory=512m, /defaults/resources/limits/memory",
+    "geth.resources.limits.memory=2048, /geth/resources/limits/memory",
+    "cli.resources.limit.memory=1Gi, limit",
+    "ingress.tls[0].secret=tls, secret",
     "postgres.url=, needs postgres.url"
   })
   void aWrongValueIsRefused(String value, String message) {
     assertThatThrownBy(() -> Chart.render(Chart.PRODUCTION, value)).hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          relayer: { fees: [{ per-ether: 3000000000000000000000 }] } | relayer.fees[0].per-ether is too large
+          relayer: { max-cost: 2500123456789012345 }                 | relayer.max-cost is too large
+          relayer: { max-cost: 0.5 }                                 | relayer.max-cost must be a whole number
+          relayer: { max-cost: 1 ether }                             | relayer.max-cost must be a whole number
+          relayer: { chains: [-901] }                                | relayer.chains[0] must be a whole number
+          relayer: { mailbox: 0x0000000000000000000000000000000000000123 } | relayer.mailbox must be an address in quotes
+          relayer: { api-key: 0123 }                                 | relayer.api-key needs quotes
+          relayer: { fee-recipient: "0x400000" }                     | relayer.fee-recipient must be
+          relayer: { maxcosts: 1 }                                   | relayer.maxcosts is not a setting
+          relayr: { max-cost: 1 }                                    | relayr.max-cost is not a setting
+          superblock.http.keep-alive: 10                             | superblock.http.keep-alive must be a duration
+          superblock.http.max-body: 64Ki                             | superblock.http.max-body must be a size
+          superblock.security.public-submission: ture                | superblock.security.public-submission must be
+          superblock.security.profile: production                    | superblock.security.profile must be one of
+          """)
+  void aWrongSettingIsRefused(String config, String message, @TempDir Path directory) {
+    assertThatThrownBy(() -> renderRelayer(config, directory))
+        .hasMessageContaining("services.relayer-service.config." + message);
+  }
+
+  @Test
+  void aSettingMayHaveEachFormThatSpringReads(@TempDir Path directory) throws IOException {
+    var config =
+        """
+        relayer: { maxCost: 9007199254740991, chains: "901, 902", mailbox: "${MAILBOX}",
+          sponsor.hourly_budget: "3000000000000000000000" }, superblock.http.keep-alive: PT5S\
+        """;
+    var rendered = renderRelayer(config, directory);
+    assertThat(rendered.named("ConfigMap", "one-superblock-relayer-service").toString())
+        .contains(": 9007199254740991", "3000000000000000000000");
+  }
+
+  private static Chart.Rendered renderRelayer(String config, Path directory) throws IOException {
+    var values = "{ services: { relayer-service: { config: { " + config + " } } } }";
+    var file = Files.writeString(directory.resolve("values.yaml"), "---\n" + values);
+    return Chart.render(Chart.RELEASE, List.of(Chart.PRODUCTION, file));
   }
 
   @Test

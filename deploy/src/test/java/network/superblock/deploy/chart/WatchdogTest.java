@@ -37,7 +37,10 @@ class WatchdogTest {
         .startsWith("audit", "--follow", "--port=8080")
         .contains("--settlement=0x1000000000000000000000000000000000000002")
         .contains("--token=0x1000000000000000000000000000000000000009")
-        .endsWith("--rollup=https://a.example:7001/rpc", "--rollup=https://b.example");
+        .endsWith("--rollup=$(CONFIG_SECRET_0)", "--rollup=https://b.example");
+    assertThat(container.at("/env/2/name").asString()).isEqualTo("CONFIG_SECRET_0");
+    assertThat(RENDERED.secret(container.at("/env/2/valueFrom/secretKeyRef")))
+        .isEqualTo("https://a.example:7001/rpc");
     assertThat(container.at("/env/1/valueFrom/secretKeyRef/key").asString())
         .isEqualTo("audit-l1-url");
     assertThat(RENDERED.named("Service", NAME).at("/metadata/labels").toString())
