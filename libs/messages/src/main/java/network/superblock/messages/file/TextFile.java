@@ -34,7 +34,7 @@ public final class TextFile {
             case CharacterCodingException _ -> "its encoding is not UTF-8. Save it as UTF-8";
             default -> e.getMessage();
           };
-      throw new UnusableFileException(file + " cannot be read: " + cause);
+      throw new UnusableFileException(file, cause);
     }
   }
 
@@ -49,7 +49,7 @@ public final class TextFile {
     try {
       return parser.apply(text);
     } catch (IllegalArgumentException e) {
-      throw new UnusableFileException(file + ": " + e.getMessage());
+      throw new UnusableFileException(file, e.getMessage());
     }
   }
 }

@@ -100,7 +100,8 @@ class ApiKeyTest {
   void noServiceStartsWithAFileThatIsNotThere() {
     var file = directory.resolve("nothing").toString();
     assertThatThrownBy(() -> start(Map.of("superblock.security.keys-file", file)))
-        .hasStackTraceContaining("superblock.security.keys-file: " + file + " cannot be read");
+        .hasStackTraceContaining(
+            "superblock.security.keys-file: " + file + ": there is no such file");
   }
 
   private static void start(Map<String, String> settings) {

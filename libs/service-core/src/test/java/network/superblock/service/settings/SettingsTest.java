@@ -123,8 +123,7 @@ class SettingsTest {
                 "--superblock.identity.key-file=/nowhere/key"))
         .isInstanceOf(BeansException.class);
     assertThat(output.getAll())
-        .contains(
-            "superblock.identity.key-file: /nowhere/key cannot be read: there is no such file")
+        .contains("superblock.identity.key-file: /nowhere/key: there is no such file")
         .doesNotContain("\tat ", "generate");
   }
 

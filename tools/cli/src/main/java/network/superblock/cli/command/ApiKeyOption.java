@@ -1,9 +1,9 @@
 package network.superblock.cli.command;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import network.superblock.messages.file.TextFile;
+import network.superblock.messages.file.UnusableFileException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -21,7 +21,7 @@ public final class ApiKeyOption {
 
   public Optional<String> read() {
     try {
-      var key = file == null ? System.getenv().getOrDefault(VARIABLE, "") : Files.readString(file);
+      var key = file == null ? System.getenv().getOrDefault(VARIABLE, "") : TextFile.read(file);
       if (file == null && key.isBlank()) {
         return Optional.empty();
       }
@@ -30,8 +30,8 @@ public final class ApiKeyOption {
       }
       var source = file == null ? VARIABLE : file;
       throw new RefusedException(source + " holds no API key: an API key is one word");
-    } catch (IOException _) {
-      throw new RefusedException("the API key cannot be read from " + file);
+    } catch (UnusableFileException e) {
+      throw new RefusedException("the API key cannot be read from " + e.getMessage());
     }
   }
 }

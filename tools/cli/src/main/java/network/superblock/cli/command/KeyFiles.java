@@ -5,8 +5,10 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.function.Supplier;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.messages.envelope.KeyFile;
+import network.superblock.messages.file.TextFile;
 import network.superblock.messages.file.UnusableFileException;
 
 /** Reads and writes files that contain a secret. */
@@ -30,9 +32,18 @@ public final class KeyFiles {
     Files.writeString(file, secret + "\n");
   }
 
-  public static SigningKey read(Path key) throws IOException {
+  public static SigningKey read(Path file) {
+    return orRefused(() -> KeyFile.read(file));
+  }
+
+  /** Reads a user's text file, and refuses the command if that fails. */
+  public static String readText(Path file) {
+    return orRefused(() -> TextFile.read(file));
+  }
+
+  private static <T> T orRefused(Supplier<T> read) {
     try {
-      return KeyFile.read(key);
+      return read.get();
     } catch (UnusableFileException e) {
       throw new RefusedException(String.valueOf(e.getMessage()));
     }

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import network.superblock.cli.command.Exit;
+import network.superblock.cli.command.KeyFiles;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.KafkaAcl;
@@ -228,8 +229,8 @@ public final class TopicsCommand implements Callable<Integer> {
   }
 
   /** Reads a user's password from a JAAS file, whose username must match the one in the ACLs. */
-  private static String password(String user, Path file) throws IOException {
-    var login = Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(Files.readString(file)));
+  private static String password(String user, Path file) {
+    var login = Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(KeyFiles.readText(file)));
     try {
       var options =
           JaasContext.loadClientContext(login).configurationEntries().getFirst().getOptions();

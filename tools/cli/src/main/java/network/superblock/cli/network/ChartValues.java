@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import network.superblock.cli.command.KeyFiles;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.network.NetworkSettings.Setting;
 import network.superblock.contracts.MailboxContract;
@@ -61,10 +62,10 @@ final class ChartValues {
     folder.write(folder.file("values.yaml"), yaml.toString());
   }
 
-  private static SortedSet<Integer> l1Ports(NetworkFolder folder) throws IOException {
+  private static SortedSet<Integer> l1Ports(NetworkFolder folder) {
     var file = folder.secret("l1-url");
     var ports = new TreeSet<Integer>();
-    for (var text : Files.readString(file).split(",", -1)) {
+    for (var text : KeyFiles.readText(file).split(",", -1)) {
       try {
         var url = URI.create(text.strip()).toURL();
         ports.add(url.getPort() < 0 ? url.getDefaultPort() : url.getPort());

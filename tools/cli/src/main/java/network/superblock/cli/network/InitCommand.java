@@ -123,7 +123,7 @@ public final class InitCommand implements Callable<Integer> {
   private static String apiKey(NetworkFolder folder, Path file, String name, List<RoleOption> roles)
       throws IOException {
     folder.writeIfMissing(file, KeysCommand.newApiKey());
-    return KeysCommand.apiKeyLine(name, roles, Files.readString(file).strip()) + "\n";
+    return KeysCommand.apiKeyLine(name, roles, KeyFiles.readText(file).strip()) + "\n";
   }
 
   private int setUp(NetworkFolder folder, NetworkSettings settings, NodeClient l1)
@@ -198,7 +198,7 @@ public final class InitCommand implements Callable<Integer> {
     }
     var l1Url = folder.secret("l1-url");
     folder.writeIfMissing(l1Url, settings.get(Setting.L1));
-    if (!Files.readString(l1Url).strip().equals(settings.get(Setting.L1))) {
+    if (!KeyFiles.readText(l1Url).strip().equals(settings.get(Setting.L1))) {
       output.say("note", "the pods reach L1 at the URL in " + l1Url + ", which differs from --l1");
     }
     var genesis = Instant.parse(settings.get(Setting.GENESIS));

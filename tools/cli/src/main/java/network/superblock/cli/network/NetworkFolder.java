@@ -27,8 +27,11 @@ public record NetworkFolder(Path root) {
   /** The maximum size of a Kubernetes Secret. */
   private static final long LARGEST_SECRET = 1 << 20;
 
-  /** Matches the names of the secret files that the services receive as environment variables. */
-  private static final String VARIABLE = ".*(url|-username|-password|\\.jaas|api-key)";
+  /**
+   * Matches the names of the secret files that the services receive as environment variables, or
+   * that an execution client reads. Neither may have a byte-order mark.
+   */
+  private static final String TEXT = ".*(url|-username|-password|\\.jaas|api-key|\\.jwt|\\.json)";
 
   private static final Pattern KEY_ENTRY = Pattern.compile("(?m)^  \"([^\"]+\\.key)\":");
 
@@ -115,8 +118,8 @@ public record NetworkFolder(Path root) {
           throw new RefusedException(file("secret") + " holds more than a Secret's 1 MiB");
         }
         var content =
-            name.matches(VARIABLE)
-                ? Files.readString(file).replaceFirst("\\R\\z", "").getBytes(UTF_8)
+            name.matches(TEXT)
+                ? KeyFiles.readText(file).replaceFirst("\\R\\z", "").getBytes(UTF_8)
                 : Files.readAllBytes(file);
         yaml.append(
             "  \"%s\": \"%s\"\n".formatted(name, Base64.getEncoder().encodeToString(content)));

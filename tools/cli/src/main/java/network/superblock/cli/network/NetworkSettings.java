@@ -1,6 +1,7 @@
 package network.superblock.cli.network;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
+import network.superblock.cli.command.KeyFiles;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
@@ -66,7 +68,7 @@ public final class NetworkSettings {
     this.folder = folder;
     this.file = folder.file("network.properties");
     if (Files.exists(file)) {
-      try (var in = Files.newBufferedReader(file)) {
+      try (var in = new StringReader(KeyFiles.readText(file))) {
         values.load(in);
       }
     }

@@ -1,6 +1,5 @@
 package network.superblock.cli.rollup;
 
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.messages.file.UnusableFileException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -74,8 +74,8 @@ final class CheckClientCommand implements Callable<Integer> {
   private EngineToken token() {
     try {
       return EngineToken.of(secret, ThisMachine::now);
-    } catch (UncheckedIOException | IllegalArgumentException e) {
-      throw new RefusedException(String.valueOf(e.getMessage()));
+    } catch (UnusableFileException e) {
+      throw new RefusedException("--jwt-secret-file " + e.getMessage());
     }
   }
 
