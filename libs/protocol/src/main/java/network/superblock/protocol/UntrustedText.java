@@ -37,6 +37,24 @@ public final class UntrustedText {
     return cleaned.toString();
   }
 
+  /**
+   * Replaces the characters that {@link #clean(String)} removes, except for line feeds and tabs,
+   * with JSON's escapes. JSON text therefore keeps its meaning.
+   */
+  public static String escape(String text) {
+    var escaped = new StringBuilder();
+    for (var character : text.codePoints().toArray()) {
+      if (isVisible(character) || character == '\n' || character == '\t') {
+        escaped.appendCodePoint(character);
+      } else {
+        for (var unit : Character.toChars(character)) {
+          escaped.append("\\u%04x".formatted((int) unit));
+        }
+      }
+    }
+    return escaped.toString();
+  }
+
   /** Truncates untrusted bytes, and formats them as ASCII if printable and otherwise as hex. */
   public static String wordOrHex(Bytes bytes) {
     var word = new String(start(bytes).toArray(), US_ASCII);

@@ -27,6 +27,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.Signature;
 import network.superblock.protocol.Redaction;
+import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.XtId;
 import org.apache.kafka.common.KafkaException;
 import picocli.AutoComplete.GenerateCompletion;
@@ -100,7 +101,7 @@ public final class SuperblockCli {
         .registerConverter(Signature.class, text -> new Signature(Bytes.fromHex(text)))
         .setParameterExceptionHandler(SuperblockCli::explain)
         .setExecutionExceptionHandler((e, line, _) -> {
-          line.getErr().println("superblock: " + Redaction.ofText(words(e)));
+          line.getErr().println("superblock: " + UntrustedText.escape(Redaction.ofText(words(e))));
           return switch (e) {
             case UnreachableException _, NodeException.Unreachable _, KafkaException _ ->
                 Exit.UNREACHABLE;

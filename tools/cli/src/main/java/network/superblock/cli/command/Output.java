@@ -3,12 +3,16 @@ package network.superblock.cli.command;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.superblock.api.ApiJson;
+import network.superblock.protocol.UntrustedText;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Prints results as JSON for tools, or as text with one line per field or item. */
+/**
+ * Prints results as JSON for tools, or as text with one line per field or item. Escapes control
+ * characters, because much of the text comes from servers and contracts.
+ */
 public final class Output {
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -21,13 +25,13 @@ public final class Output {
   }
 
   public void println(Object line) {
-    spec.commandLine().getOut().println(line);
+    spec.commandLine().getOut().println(UntrustedText.escape(line.toString()));
     spec.commandLine().getOut().flush();
   }
 
   /** Writes to standard error, which keeps the result clean for pipes. */
   public void note(String line) {
-    spec.commandLine().getErr().println(line);
+    spec.commandLine().getErr().println(UntrustedText.escape(line));
   }
 
   /** Prints a REST API response or a JSON tree, as text or as JSON. */
@@ -101,9 +105,12 @@ public final class Output {
     }
 
     String text() {
-      return value.isArray()
-          ? value.valueStream().map(JsonNode::asString).collect(Collectors.joining(", "))
-          : value.asString();
+      var text =
+          value.isArray()
+              ? value.valueStream().map(JsonNode::asString).collect(Collectors.joining(", "))
+              : value.asString();
+      // A line feed in a value could forge another field.
+      return text.replace("\n", "\\n");
     }
   }
 }

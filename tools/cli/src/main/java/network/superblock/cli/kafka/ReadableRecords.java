@@ -2,6 +2,7 @@ package network.superblock.cli.kafka;
 
 import java.io.PrintStream;
 import java.util.Map;
+import network.superblock.protocol.UntrustedText;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.MessageFormatter;
 
@@ -21,6 +22,6 @@ public final class ReadableRecords implements MessageFormatter {
   @Override
   public void writeTo(ConsumerRecord<byte[], byte[]> record, PrintStream output) {
     var shown = new ShownRecord(record);
-    output.println(asJson ? shown.json() : shown.line());
+    output.println(UntrustedText.escape(String.valueOf(asJson ? shown.json() : shown.line())));
   }
 }

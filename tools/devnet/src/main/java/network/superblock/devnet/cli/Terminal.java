@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import network.superblock.protocol.UntrustedText;
 
 /** Prints lines to the terminal, optionally with a timestamp. Thread-safe. */
 record Terminal(PrintWriter out, InstantSource time) {
@@ -25,7 +26,7 @@ record Terminal(PrintWriter out, InstantSource time) {
   }
 
   synchronized void line(String text) {
-    out.println(text);
+    out.println(UntrustedText.escape(text));
     out.flush();
   }
 }
