@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,6 +30,9 @@ public final class NodeProxy implements AutoCloseable {
 
   /** These are the results by JSON-RPC method of a rollup without a node, with single quotes. */
   public final Map<String, String> results = new ConcurrentHashMap<>();
+
+  /** The next request for each of these paths gets no response. */
+  public final Set<String> dropsOnce = ConcurrentHashMap.newKeySet();
 
   /** While this is set, the node takes each transaction and the caller gets an error. */
   public final AtomicBoolean losesResponses = new AtomicBoolean();
@@ -63,6 +67,10 @@ public final class NodeProxy implements AutoCloseable {
 
   private void respond(HttpExchange exchange) throws IOException {
     var path = exchange.getRequestURI().getPath();
+    if (dropsOnce.remove(path)) {
+      exchange.close();
+      return;
+    }
     var node = nodes.get(path);
     var request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     var body =

@@ -1,7 +1,5 @@
 package network.superblock.cli.xt;
 
-import static java.util.Objects.requireNonNull;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -24,6 +22,7 @@ import network.superblock.client.XtSigner;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
@@ -85,22 +84,34 @@ final class SubmitCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     var queue = network.queue();
-    var signedHere = keyFiles.isEmpty() ? null : signCalls(queue);
-    var xt = signedHere == null ? XtFiles.signed(file) : XtSubmission.of(signedHere);
+    var xt = keyFiles.isEmpty() ? signedInFile() : signCalls(queue);
     if (print) {
-      output.println(ApiJson.MAPPER.writeValueAsString(xt));
+      output.println(ApiJson.MAPPER.writeValueAsString(XtSubmission.of(xt)));
       return Exit.OK;
     }
-    var response =
-        queue.callWithLongTimeout(client -> client.withBackOff(() -> client.xts().submit(xt)));
-    var id = signedHere == null ? requireNonNull(response.getBody()).xtId() : signedHere.id();
-    output.note("Submitted xT " + id);
-    var progress = new XtProgress(output::note);
+    // The ID comes first, so that the user has it after any error and after Ctrl-C.
+    output.note("Sending xT " + xt.id());
     var report =
         wait.follow(
-            queue, id, (client, limit) -> client.waitFor(id, StatusName.INCLUDED, limit, progress));
-    output.print(new Included(id, report.status(), report.blocks()));
+            queue,
+            xt.id(),
+            (client, limit) -> {
+              var id = client.submit(xt, limit);
+              output.note("Submitted xT " + id);
+              return client.waitFor(id, StatusName.INCLUDED, limit, new XtProgress(output::note));
+            });
+    output.print(new Included(report.xtId(), report.status(), report.blocks()));
     return Exit.OK;
+  }
+
+  private XtRequest signedInFile() throws IOException {
+    var legs = XtFiles.signed(file).transactions().stream();
+    try {
+      return new XtRequest(
+          legs.map(leg -> new TransactionRequest(leg.chainId(), leg.rawTransactions())).toList());
+    } catch (IllegalArgumentException e) {
+      throw new RefusedException(file + " holds no valid xT: " + e.getMessage());
+    }
   }
 
   private XtRequest signCalls(NamedService queue) throws IOException {

@@ -77,11 +77,37 @@ class SubmitCommandTest {
     StubResponses.put(
         network.canned, StubResponses.xt(xt.id(), StatusName.QUEUED, StatusName.INCLUDED));
     var sent = submit(CALLS, OWN_MAILBOX, "--json");
-    assertThat(sent.err().lines()).containsExactly("Submitted xT " + xt.id(), "QUEUED", "INCLUDED");
+    assertThat(sent.err().lines())
+        .containsExactly("Sending xT " + xt.id(), "Submitted xT " + xt.id(), "QUEUED", "INCLUDED");
     assertThat(sent.out()).startsWith("{\"xtId\":\"" + xt.id() + "\",\"status\":\"INCLUDED\"");
 
     StubResponses.put(network.canned, StubResponses.xt(xt.id(), StatusName.ABORTED));
     assertRefused(submit(CALLS, OWN_MAILBOX), "the xT ended ABORTED. No gas.");
+  }
+
+  @Test
+  void sendsTheSameXtAgainAfterALostResponse() throws IOException {
+    var xt = prepare(MAILBOX, TO);
+    network.canned.put(
+        "/api/v1/xts", StubResponses.json(new StatusResponse(xt.id(), StatusName.QUEUED)));
+    StubResponses.put(network.canned, StubResponses.xt(xt.id(), StatusName.INCLUDED));
+
+    network.dropsOnce.add("/api/v1/xts");
+    assertThat(submit(CALLS, OWN_MAILBOX).out()).contains(xt.id().toString(), "INCLUDED");
+
+    network.dropsOnce.add("/api/v1/xts");
+    assertRefused(submit(CALLS, OWN_MAILBOX, "--wait=0s"), "superblock xt watch " + xt.id());
+  }
+
+  @Test
+  void warnsAgainstRepeatingABrokenXt() throws IOException {
+    var xt = prepare(MAILBOX, TO);
+    network.canned.put(
+        "/api/v1/xts", StubResponses.json(new StatusResponse(xt.id(), StatusName.QUEUED)));
+    StubResponses.put(
+        network.canned, StubResponses.xt(xt.id(), StatusName.COMMITTED, StatusName.BROKEN));
+
+    assertRefused(submit(CALLS, OWN_MAILBOX), "Do not send it again");
   }
 
   @Test

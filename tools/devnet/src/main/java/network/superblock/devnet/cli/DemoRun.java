@@ -36,7 +36,7 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
     terminal.say(
         "sending the xT %s to the rollups %s (A) and %s (B): %s"
             .formatted(demo, a, b, demo.description()));
-    var xt = network.submit(sign(demo, user));
+    var xt = network.submit(sign(demo, user), LIMIT);
     terminal.say("watch it at " + network.url().resolve("/xt/" + xt));
     try {
       network.waitFor(xt, demo.end(), LIMIT, this::printEvent);
