@@ -9,17 +9,25 @@ import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import network.superblock.api.Problem;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.PreparedTransaction;
+import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.XtSigner;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.Permit2;
+import network.superblock.contracts.TokenContract;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.L1Fees;
@@ -102,6 +110,34 @@ class PreparationIT {
     assertThat(binding.deadline())
         .isEqualTo(scene.network.clock().instant().getEpochSecond() + 600);
     assertThat(prepared.unsafeAlone()).hasSize(2);
+  }
+
+  @Test
+  void onlyAnApprovalOfTheBridgeOrOfPermit2IsSafeWithoutTheMailbox() {
+    var from = wallet.address();
+    var token = Address.fromHex("70".repeat(20));
+    var bridge = BridgeContract.address(TestNetwork.MAILBOX);
+    var approval = TokenContract.approve(bridge, BigInteger.TEN);
+    var onTheToken =
+        List.of(
+            UnsignedCall.of(from, token, approval),
+            UnsignedCall.of(from, token, TokenContract.approve(Permit2.ADDRESS, BigInteger.TEN)),
+            UnsignedCall.of(from, token, TokenContract.approve(token, BigInteger.TEN)),
+            UnsignedCall.of(from, token, TokenContract.transfer(bridge, BigInteger.TEN)),
+            UnsignedCall.of(from, token, approval.concat(approval)),
+            new UnsignedCall(from, token, "1", approval, null, null, null));
+    var calls = request(onTheToken, onTheToken.getFirst());
+    var unsafe = Stream.of(2, 3, 4, 5).map(index -> new TransactionPosition(A, index)).toList();
+
+    var prepared = prepare(calls);
+
+    assertThat(prepared.unsafeAlone()).isEqualTo(unsafe);
+    var signer = new XtSigner(TestNetwork.MAILBOX, List.of(wallet.key()), scene.network.clock());
+    var xt = signer.allowingUnsafeAlone().sign(calls, prepared);
+    for (var sequencer : List.of(onA, onB)) {
+      sequencer.measures(query -> using(USED, query.size()));
+    }
+    assertThat(scene.client.xts().simulate(XtSubmission.of(xt)).unsafeAlone()).isEqualTo(unsafe);
   }
 
   @Test

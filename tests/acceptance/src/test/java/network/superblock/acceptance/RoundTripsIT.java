@@ -72,7 +72,7 @@ class RoundTripsIT {
     var approve = UnsignedCall.of(USER, TOKEN, TokenContract.approve(bridge, BigInteger.ONE));
     var leg = new UnsignedLeg(A, List.of(approve, UnsignedCall.of(USER, bridge, move)));
     var first = new UnsignedXt(List.of(leg), null, USER);
-    var signer = TestDevnet.signerOf(Accounts.user(4)).allowingUnsafeAlone();
+    var signer = TestDevnet.signerOf(Accounts.user(4));
     network.finalized(client.send(first, signer));
 
     assertAtMost(new Work(5, 22), () -> client.relayer().quote(order));

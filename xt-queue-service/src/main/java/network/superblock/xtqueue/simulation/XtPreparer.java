@@ -97,6 +97,7 @@ public final class XtPreparer {
   private final SharedOverload overload;
   private final ReportRepository waiting;
   private final RollupMailboxes mailboxes;
+  private final UnsafeAlone unsafeAlone;
   private final RollupDirectory rollups;
   private final PreparedPlans plans;
   private final TraceNodes traces;
@@ -121,6 +122,7 @@ public final class XtPreparer {
     this.overload = overload;
     this.waiting = waiting;
     this.mailboxes = mailboxes;
+    this.unsafeAlone = new UnsafeAlone(mailboxes);
     this.rollups = rollups;
     this.plans = plans;
     this.traces = traces;
@@ -262,7 +264,7 @@ public final class XtPreparer {
               new PreparedXt.Binding(
                   network.value(), binding.hash(), binding.deadline().getEpochSecond()),
               ready.stream().map(leg -> bound(leg, binding, format)).toList(),
-              Simulation.unsafeAlone(planner, chains).stream()
+              unsafeAlone.in(simulation, planner, chains).stream()
                   .filter(it -> !found.needsAView(it))
                   .toList());
         });

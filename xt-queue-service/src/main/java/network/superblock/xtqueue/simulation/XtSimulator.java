@@ -16,6 +16,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.service.jsonrpc.FairCalls;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationPurpose;
+import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
 import network.superblock.xtqueue.xt.XtReasons;
@@ -55,11 +56,13 @@ public final class XtSimulator {
   }
 
   private final PlanningNodes nodes;
+  private final UnsafeAlone unsafeAlone;
   private final Timeouts timeouts;
   private final FairCalls users;
 
-  XtSimulator(PlanningNodes nodes, Optional<Timeouts> timeouts) {
+  XtSimulator(PlanningNodes nodes, RollupMailboxes mailboxes, Optional<Timeouts> timeouts) {
     this.nodes = nodes;
+    this.unsafeAlone = new UnsafeAlone(mailboxes);
     this.timeouts = timeouts.orElse(Timeouts.DEFAULT);
     var target = this.timeouts.queueing().dividedBy(2);
     this.users = FairCalls.withShortQueue("user-simulation", CONCURRENCY, WAITING, target);
@@ -110,7 +113,7 @@ public final class XtSimulator {
             kind, "The network has no capacity for this simulation. Back off and retry"));
   }
 
-  private static Mono<SimulationReport> report(XtRequest xt, Simulation simulation) {
+  private Mono<SimulationReport> report(XtRequest xt, Simulation simulation) {
     var chains = xt.transactions().stream().map(TransactionRequest::chain).toList();
     return simulation
         .plan(
@@ -118,10 +121,11 @@ public final class XtSimulator {
             (round, block) ->
                 SimulateLegRequest.signed(round, block, xt.transactionsOn(round.chain())),
             () -> {})
-        .map(planner -> report(xt, chains, planner));
+        .map(planner -> report(xt, chains, simulation, planner));
   }
 
-  private static SimulationReport report(XtRequest xt, List<ChainId> chains, Planner planner) {
+  private SimulationReport report(
+      XtRequest xt, List<ChainId> chains, Simulation simulation, Planner planner) {
     var reason = planner.objection().map(XtReasons::of).orElse(null);
     var refusals = planner.refusals();
     var votes =
@@ -129,7 +133,8 @@ public final class XtSimulator {
             .map(chain -> vote(chain, planner.hasSucceeded(chain), refusals.get(chain)))
             .toList();
     return reason == null
-        ? new SimulationReport(xt.id(), true, null, votes, Simulation.unsafeAlone(planner, chains))
+        ? new SimulationReport(
+            xt.id(), true, null, votes, unsafeAlone.in(simulation, planner, chains))
         : new SimulationReport(xt.id(), false, reason, votes, null);
   }
 

@@ -20,7 +20,7 @@ import org.web3j.crypto.Keys;
  * @param legs the transactions to sign, with any legs that the queue has added for called rollups;
  *     absent if the xT would not commit
  * @param unsafeAlone the transactions that do not use the mailbox, and so could also run outside
- *     the xT; absent if the xT would not commit
+ *     the xT, except for approvals of the bridge or of Permit2; absent if the xT would not commit
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PreparedXt(

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it would be aborted; absent if it would commit
  * @param votes one for each of its rollups
  * @param unsafeAlone the transactions that do not use the mailbox, and so could also run outside
- *     the xT; absent if it would not commit
+ *     the xT, except for approvals of the bridge or of Permit2; absent if it would not commit
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SimulationReport(

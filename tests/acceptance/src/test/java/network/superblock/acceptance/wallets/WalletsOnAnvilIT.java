@@ -4,6 +4,7 @@ import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -18,12 +19,15 @@ import network.superblock.api.ApiJson;
 import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.cli.command.Exit;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RollupDeployment;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.codec.MessageCodec;
@@ -69,7 +73,15 @@ class WalletsOnAnvilIT extends WalletsIT {
   @Test
   void theHandbooksExamplesWorkAsWritten() throws Exception {
     var user = Accounts.user(10);
-    assertThat(send(Exit.OK, user, snippet("json"), "--allow-unsafe-alone")).contains("blocks");
+    var bridge = BridgeContract.address(MailboxContract.address(Accounts.owner().address()));
+    var calldata = BridgeContract.send(B, Address.ZERO, BigInteger.valueOf(1000), user.address());
+    var calls =
+        snippet("sh")
+            .replaceAll("(?s).*<<EOF\n(.*)\nEOF\n.*", "$1")
+            .replace("$ME", user.address().toString())
+            .replace("$BRIDGE", bridge.toString())
+            .replace("$DATA", calldata.toString());
+    assertThat(send(Exit.OK, user, calls)).contains("blocks");
 
     var pingPong = RollupDeployment.by(Accounts.owner().address()).pingPong().toString();
     var java = ProcessHandle.current().info().command().orElseThrow();

@@ -1,0 +1,81 @@
+package network.superblock.xtqueue.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import network.superblock.api.xt.TransactionPosition;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.Permit2;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulateLegRequest.Call;
+import network.superblock.xtqueue.RollupMailboxes;
+import network.superblock.xtqueue.domain.scheduler.planning.Planner;
+
+/**
+ * Finds the transactions of a simulated xT that could do harm outside it. Only the mailbox enforces
+ * the binding, so a transaction that never calls it could be executed on its own. See
+ * docs/apps/submit.md, "Check before you sign".
+ */
+record UnsafeAlone(RollupMailboxes mailboxes) {
+
+  private static final Bytes APPROVE = Bytes.fromHex("095ea7b3");
+
+  /** Lists the unsafe transactions, in the order of {@code chains}. */
+  List<TransactionPosition> in(Simulation simulation, Planner planner, List<ChainId> chains) {
+    var positions = new ArrayList<TransactionPosition>();
+    for (var chain : chains) {
+      var results = planner.lastResultOf(chain).transactions();
+      var leg =
+          simulation.lastRequests().stream()
+              .filter(request -> request.round().chain().equals(chain))
+              .findFirst()
+              .orElseThrow();
+      for (var index = 0; index < results.size(); index++) {
+        if (!results.get(index).usedMailbox() && !isHarmless(callOf(leg, index), chain)) {
+          positions.add(new TransactionPosition(chain, index));
+        }
+      }
+    }
+    return positions;
+  }
+
+  /**
+   * Returns whether a call only approves the bridge or Permit2. The bridge takes tokens only from
+   * its caller, and Permit2 only with their owner's consent.
+   */
+  private boolean isHarmless(Call call, ChainId chain) {
+    var data = call.data();
+    if (call.to().isEmpty()
+        || !call.value().equals(Wei.ZERO)
+        || data.size() != APPROVE.size() + 2 * AbiWord.SIZE
+        || !data.slice(0, APPROVE.size()).equals(APPROVE)) {
+      return false;
+    }
+    var spender = data.slice(APPROVE.size(), APPROVE.size() + AbiWord.SIZE);
+    Stream<Address> bridge = mailboxes.mailboxOf(chain).map(BridgeContract::address).stream();
+    return Stream.concat(bridge, Stream.of(Permit2.ADDRESS))
+        .anyMatch(own -> AbiWord.of(own).bytes().equals(spender));
+  }
+
+  private static Call callOf(SimulateLegRequest leg, int index) {
+    if (leg.transactions().isEmpty()) {
+      return leg.calls().get(index);
+    }
+    return switch (new TransactionDecoder(leg.round().chain())
+        .decode(leg.transactions().get(index))) {
+      case TransactionDecoding.Decoded(var signed) -> {
+        var body = signed.body();
+        yield new Call(signed.sender(), body.recipient(), body.value(), body.data(), 0);
+      }
+      case TransactionDecoding.Refused refused ->
+          throw new IllegalStateException("a validated xT is malformed: " + refused.message());
+    };
+  }
+}
