@@ -13,6 +13,9 @@ import type { SignedXt } from './xt.js';
 /** The network's explanation of a failure. See docs/apps/submit.md, "Reasons". */
 export type Reason = Schemas['XtReason'];
 
+/** How `detail` starts if the queue refuses a transaction that does not revert. It says more than the revert data. */
+const REFUSED_BY_QUEUE = /^a (payment would be lost|contract catches)/;
+
 /** A contract's error, decoded. */
 export type Revert = { errorName: string; args: readonly unknown[] };
 
@@ -38,7 +41,8 @@ export class XtFailedError extends BaseError {
     const call = reason?.failedCall;
     const inCall = call ? ` in ${call.contract ?? call.address}.${functionOf(call.function, abi)}` : '';
     // An address without code is a better explanation than the bare revert that follows from it.
-    const words = (decoded && decoded.errorName !== 'FailedCall' ? decoded.words : call?.error) ?? decoded?.words;
+    const ofRevert = (decoded && decoded.errorName !== 'FailedCall' ? decoded.words : call?.error) ?? decoded?.words;
+    const words = REFUSED_BY_QUEUE.test(reason?.detail ?? '') ? reason?.detail : ofRevert;
     const why = words && chainIds.length > 0 ? `Rollup ${chainIds[0]} refused${inCall}: ${words}.` : reason?.summary;
     const isUnknown = !decoded && !call?.contract && (reason?.revertData ?? '0x') !== '0x';
     // An expired, cancelled or replaced xT gets a fixed message, because its `reason` describes an earlier attempt.

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeFunctionData, maxUint256, pad, toFunctionSelector, zeroAddress } from 'viem';
-import { XtFailedError } from '../dist/index.js';
+import { encodeErrorResult, encodeFunctionData, maxUint256, pad, toFunctionSelector, zeroAddress } from 'viem';
+import { XtFailedError, bridgeAbi } from '../dist/index.js';
 import { A, B, abi, account, app, seatTaken, start } from './network.mjs';
 
 const token = `0x${'70'.repeat(20)}`;
@@ -38,6 +38,15 @@ test("a route's failure is decoded with the ABIs of its calls", async (t) => {
     assert.equal(new XtFailedError({ reason: { ...seatTaken, failedCall } }, ofRoute).shortMessage,
       `Rollup 88888 refused in ${app}.buy: seat taken (seat number: 7).`);
   }
+});
+
+test('the refusal of a receiver says why, and is decoded', () => {
+  const detail = `a payment would be lost: its receiver ${app} is a wrapped token's contract`;
+  const revertData = encodeErrorResult({ abi: bridgeAbi, errorName: 'ReceiverCannotSpend', args: [app] });
+  const error = new XtFailedError({ reason: { chains: [88888], detail, revertData } });
+
+  assert.equal(error.shortMessage, `Rollup 88888 refused: ${detail}.`);
+  assert.equal(error.revert.errorName, 'ReceiverCannotSpend');
 });
 
 test('a route refuses an amount that it cannot place', async (t) => {

@@ -50,6 +50,10 @@ public final class OrderQuotes {
   private final OrderTerms terms;
   private final Address orders;
   private final Address bridge;
+
+  /** Sends the other rollups' legs. The user must not, because senders pass as valid receivers. */
+  private final Address sender;
+
   private final KeyFunds funds;
   private final SuperblockClient network;
 
@@ -57,6 +61,7 @@ public final class OrderQuotes {
     this.terms = new OrderTerms(settings);
     this.orders = OrdersContract.address(settings.mailbox());
     this.bridge = BridgeContract.address(settings.mailbox());
+    this.sender = settings.signingKeys().getFirst().address();
     this.funds = funds;
     this.network = network;
   }
@@ -119,7 +124,7 @@ public final class OrderQuotes {
           UnsignedCall.of(
               caller, order.proceedsToken(), TokenContract.balanceOf(executor).input()));
     }
-    return new UnsignedXt(List.of(new UnsignedLeg(order.chainId(), calls)), null, order.user());
+    return new UnsignedXt(List.of(new UnsignedLeg(order.chainId(), calls)), null, sender);
   }
 
   private boolean hasApprovedBridge(UnsignedOrder order) {

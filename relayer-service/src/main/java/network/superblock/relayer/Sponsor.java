@@ -40,6 +40,7 @@ import network.superblock.protocol.binding.SponsoredTxForm;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.scp.MessageChecks;
 import network.superblock.relayer.KeyPool.Borrower;
 import network.superblock.relayer.domain.Relay;
 import network.superblock.relayer.domain.RelayEvent;
@@ -283,12 +284,18 @@ final class Sponsor {
     var data = requireNonNullElse(reason.revertData(), Bytes.EMPTY);
     var message =
         "execution reverted: "
-            + (reason.cause() == VoteRefusal.Cause.EXECUTION_FAILED
+            + (reason.cause() == VoteRefusal.Cause.EXECUTION_FAILED && !isQueuesOwn(reason)
                 ? revertMessage(data, reason.chains().getFirst())
                 : reason.summary());
     return data.isEmpty()
         ? JsonRpcException.own(REVERTED, message)
         : new JsonRpcException("prepare", REVERTED, message, data.toString());
+  }
+
+  /** Returns whether the simulation has refused a transaction that does not revert by itself. */
+  private static boolean isQueuesOwn(XtReason reason) {
+    var detail = requireNonNullElse(reason.detail(), "");
+    return detail.startsWith(MessageChecks.CAUGHT) || detail.startsWith(MessageChecks.LOST_PAYMENT);
   }
 
   private static String revertMessage(Bytes data, ChainId chain) {

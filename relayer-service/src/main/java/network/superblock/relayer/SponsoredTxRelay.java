@@ -149,7 +149,7 @@ final class SponsoredTxRelay {
     var gap = signed.nonce() - nodes.minedNonce(chain, signed.sender());
     var alone = gap < 0 ? LocalOutcome.SUCCEEDS : nodes.run(chain, signed);
     var mayCross =
-        alone == LocalOutcome.CROSSES
+        alone.needsXt()
             || (alone == LocalOutcome.FAILS
                 && gap > 0
                 && caller.maySubmit()
@@ -200,6 +200,9 @@ final class SponsoredTxRelay {
     Optional<Sponsor.Wrapped> xt = Optional.empty();
     // Never sponsor the same transaction twice, because wallets rebroadcast even cancelled ones.
     if (gap.isEmpty() || isKnown(relay)) {
+      if (gap.isPresent()) {
+        requireNoCatch(relay.request().chain(), signed);
+      }
       nodes.sendToMempool(relay.request().chain(), signed);
       remember(relay);
     } else {
@@ -301,7 +304,7 @@ final class SponsoredTxRelay {
     var chain = relay.request().chain();
     var signed = stored(relay).orElseThrow();
     try {
-      if (nodes.run(chain, signed) == LocalOutcome.CROSSES) {
+      if (nodes.run(chain, signed).needsXt()) {
         submit(sponsor.wrap(relay, signed, nodes.balance(chain, signed.sender())));
       } else {
         forward(relay, signed);
@@ -314,8 +317,16 @@ final class SponsoredTxRelay {
     }
   }
 
+  /** Rejects a transaction that would succeed in the mempool without its cross-rollup call. */
+  private void requireNoCatch(ChainId chain, SignedTransaction signed) {
+    require(
+        nodes.run(chain, signed) != LocalOutcome.CATCHES,
+        "this transaction got no xT, and would succeed without its cross-rollup call; replace or cancel it");
+  }
+
   private void forward(Relay relay, SignedTransaction signed) {
     try {
+      requireNoCatch(relay.request().chain(), signed);
       nodes.sendToMempool(relay.request().chain(), signed);
       var _ = outbox.advance(relay, new RelayEvent.Forwarded());
     } catch (JsonRpcException e) {

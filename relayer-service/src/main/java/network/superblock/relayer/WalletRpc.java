@@ -77,11 +77,9 @@ public final class WalletRpc {
       case "eth_sendRawTransaction" ->
           send(caller, chain, first(params, Bytes::fromHex)).orElseGet(node);
       case "eth_call" ->
-          crossing(node, () -> quote(caller, chain, params).map(WalletRpc::resultOf));
+          MulticallReads.run(params, it -> execute(caller, chain, method, it, WalletRpc::resultOf));
       case "eth_estimateGas" ->
-          crossing(
-              node,
-              () -> quote(caller, chain, params).map(it -> number(sponsor.gasOf(it).estimate())));
+          execute(caller, chain, method, params, it -> number(sponsor.gasOf(it).estimate()));
       case "eth_getTransactionByHash" -> {
         var held = sponsoredTxs.find(chain, first(params, Hash32::fromHex));
         var found = node.get();
@@ -118,25 +116,33 @@ public final class WalletRpc {
   }
 
   /**
-   * Runs a wallet's call on the rollup's node. If the call needs the mailbox, which works only in
-   * xTs, returns a cross-rollup simulation instead.
+   * Runs a wallet's call or estimate on the rollup's node. If it tries to reach another rollup,
+   * which works only in xTs, returns a cross-rollup simulation instead.
+   *
+   * @param fromLegs derives the method's result from the simulated xT
    */
-  private static JsonNode crossing(Supplier<JsonNode> node, Supplier<Optional<JsonNode>> quote) {
+  private JsonNode execute(
+      Caller caller,
+      ChainId chain,
+      String method,
+      ArrayNode params,
+      Function<List<PreparedLeg>, JsonNode> fromLegs) {
     JsonNode local;
     try {
-      local = node.get();
+      local = nodes.call(chain, method, params.valueStream().toArray());
     } catch (JsonRpcException e) {
-      if (!RollupNodes.isMailboxClosedError(e.data())) {
+      if (!nodes.crosses(chain, params, e)) {
         throw e;
       }
-      return quote
-          .get()
+      return quote(caller, chain, params)
+          .map(fromLegs)
           .orElseThrow(() ->
               JsonRpcException.limitExceeded(
                   "this call crosses rollups on its block, but no longer on the latest state; try again"));
     }
-    // A contract such as Multicall3 catches the mailbox's revert, and returns it as a result.
-    return RollupNodes.isMailboxClosedError(local.asString("")) ? quote.get().orElse(local) : local;
+    return nodes.crosses(chain, params, local)
+        ? quote(caller, chain, params).map(fromLegs).orElse(local)
+        : local;
   }
 
   /**

@@ -49,6 +49,9 @@ final class ScriptedNetwork implements AutoCloseable {
   /** A call with this input catches the mailbox's revert and returns it, as Multicall3 does. */
   static final String CATCHING = "0xca";
 
+  /** A call with this input catches the mailbox's revert, and only a trace shows that. */
+  static final String SWALLOWING = "0x5a";
+
   /** The gas that each transaction uses, at one wei. */
   static final long GAS_USED = 100_000;
 
@@ -69,6 +72,9 @@ final class ScriptedNetwork implements AutoCloseable {
   volatile long nonce;
 
   volatile boolean hasReceipts;
+
+  /** The rollups' nodes lack this method. */
+  volatile String missingMethod = "";
 
   /** Requests whose path ends with this segment get a 503. */
   volatile String overloaded = "";
@@ -135,10 +141,15 @@ final class ScriptedNetwork implements AutoCloseable {
           .put("data", closed);
       return response;
     }
+    if (request.path("method").asString().equals(missingMethod)) {
+      response.putObject("error").put("code", -32601).put("message", "no such method");
+      return response;
+    }
     var next = TransactionJson.hex(nonce);
     Object result =
         switch (request.path("method").asString()) {
           case "eth_call" -> input.equals(CATCHING) ? closed : request.at("/params/1");
+          case "superblock_crossesRollups" -> input.equals(SWALLOWING);
           case "eth_getTransactionCount" -> next;
           case "eth_getBalance" -> TransactionJson.hex(Long.MAX_VALUE);
           case "eth_sendRawTransaction" -> mempool.add(first.asString());

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.superblock.api.ApiJson;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
@@ -59,7 +60,8 @@ class WalletRpcIT {
   private String caller = "192.0.2.1";
 
   @ParameterizedTest
-  @ValueSource(strings = {ScriptedNetwork.CROSSING, ScriptedNetwork.CATCHING})
+  @ValueSource(
+      strings = {ScriptedNetwork.CROSSING, ScriptedNetwork.CATCHING, ScriptedNetwork.SWALLOWING})
   void aReadCrossesOnAnyBlockOfTheLastHalfMinuteAndElseSaysWhyNot(String input) {
     var call = Map.of("to", Samples.APP, "data", input);
     var recent = ScriptedNetwork.HEAD - 30;
@@ -154,6 +156,28 @@ class WalletRpcIT {
     relayer.report(hash, StatusName.BROKEN);
     relayer.follow(Duration.ZERO);
     assertThat(network.mempool).hasSize(1);
+  }
+
+  @Test
+  void aTransactionThatSwallowsTheRevertGetsAnXtAndNeverGoesToTheMempool() {
+    var transaction = transaction(50, 0, 10, GAS, ScriptedNetwork.SWALLOWING);
+    var hash = send(transaction);
+    assertThat(relayer.stored(hash).xt()).isPresent();
+
+    relayer.report(hash, StatusName.COMMITTED);
+    relayer.report(hash, StatusName.BROKEN);
+    relayer.follow(Duration.ZERO);
+    relayer.follow(Duration.ofHours(2));
+
+    assertThatThrownBy(() -> send(transaction)).hasMessageContaining("replace or cancel");
+    assertThat(network.mempool).isEmpty();
+  }
+
+  @Test
+  void aLocalCallWorksOnASequencerThatCannotSayWhetherItCrosses() {
+    network.missingMethod = MailboxContract.CROSSING_METHOD;
+
+    assertThat(call("eth_call", Map.of("to", Samples.APP), "0x5").asString()).isEqualTo("0x5");
   }
 
   @Test

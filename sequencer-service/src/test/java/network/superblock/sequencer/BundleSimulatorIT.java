@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import network.superblock.clients.simulation.BundleSimulator;
+import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -30,6 +31,7 @@ import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.BundleRound.SignedLeg;
 import network.superblock.protocol.planning.LegPolicy;
+import network.superblock.protocol.planning.Payees;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.planning.SimulatedLeg.CallResult;
 import network.superblock.protocol.scp.LegBudget;
@@ -114,6 +116,31 @@ class BundleSimulatorIT {
       assertThat(results.getLast().gasUsed()).isEqualTo(21_000);
       assertThat(results).allMatch(it -> it.logs().isEmpty() && it.returnData().isEmpty());
       assertThat(responses).noneMatch(SimulatedLeg::traced);
+    }
+
+    @Test
+    void aLegThatCatchesAFailedReadFailsAndNoOtherDoes() {
+      var program = new InitCode(rollup.mailbox()).write(7).tryReadWithLimit(8).bytes();
+      var creation =
+          Transaction.call(
+              0, 900_000, FEE, FEE, Create2Deployer.ADDRESS, Hash32.ZERO.bytes().concat(program));
+
+      var responses =
+          run(
+              leg(List.of(), ping(ALICE, 1)),
+              leg(List.of(pong(2)), ping(BOB, 2)),
+              leg(List.of(), sign(ALICE, creation, Wei.ZERO)),
+              leg(
+                  List.of(),
+                  sign(
+                      BOB,
+                      Transaction.call(0, 21_000, FEE, FEE, POOR.address(), Bytes.EMPTY),
+                      FEE)));
+
+      assertThat(ran(responses)).containsExactly(false, true, false, true);
+      assertThat(refusalOf(responses.get(2)).detail()).contains("catches");
+      assertThat(responses.getLast().payees().paid())
+          .containsExactly(new Payees.Payee(POOR.address(), Payees.Kind.WITHOUT_CODE));
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.Payload;
+import network.superblock.clients.simulation.CrossingCheck;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -36,6 +37,7 @@ import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.Payees;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.planning.SimulatedLeg.CallResult;
 import network.superblock.protocol.scp.LegBudget;
@@ -54,6 +56,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.web3j.crypto.ContractUtils;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Trials and simulations must treat hostile legs alike, on every client. Only a traced simulation
@@ -410,6 +413,60 @@ abstract class HostileLegsContract {
       assertThat(legs.trial(legs.sign(ALICE, program), inbox))
           .isEqualTo(planner.lastResultOf(rollup.chain()).result());
     }
+  }
+
+  @Test
+  void aCaughtReadGetsItsMessageAlthoughTheTransactionUsesTheMailboxAfterwards() {
+    for (var program :
+        List.of(
+            legs.program().write(1).tryRead(2).write(3),
+            legs.program().write(1).tryReadWithLimit(2).write(3))) {
+      missing(legs.simulate(legs.sign(ALICE, program)).result(), 2, 1);
+    }
+  }
+
+  @Test
+  void aCaughtWriteThatFailsAbortsTheLeg() {
+    var result = legs.simulate(legs.sign(ALICE, legs.program().write(1).tryWrite(1))).result();
+
+    assertThat(assertRefused(result, EXECUTION_FAILED).detail())
+        .contains("catches", "MessageExists");
+  }
+
+  @Test
+  void aCallOutsideAnXtCrossesWhateverItMakesOfTheRevert() {
+    assertThat(crosses(legs.program().tryRead(1))).isTrue();
+    assertThat(crosses(legs.program().tryWrite(1).revert())).isTrue();
+    assertThat(crosses(legs.program().imitateRead())).isFalse();
+    assertThat(crosses(legs.program().revert())).isFalse();
+  }
+
+  private boolean crosses(InitCode program) {
+    var parameters = JsonNodeFactory.instance.arrayNode();
+    parameters.addObject().put("input", program.bytes().toString()).put("gas", "0x100000");
+    return CrossingCheck.crosses(rollup.client(), rollup.mailbox(), parameters.add("pending"));
+  }
+
+  @Test
+  void aLegReportsWhoKeepsItsEtherAndWhatTheyAreAfterwards() {
+    var stranger = Address.fromHex("ab".repeat(20));
+    var created =
+        Address.fromHex(
+            ContractUtils.generateContractAddress(BOB.address().toString(), BigInteger.ZERO));
+    var paying = new Call(ALICE.address(), Optional.of(stranger), Wei.of(5), Bytes.EMPTY, 0);
+    var funding = new Call(ALICE.address(), Optional.of(created), Wei.of(5), Bytes.EMPTY, 0);
+    var creating =
+        new Call(BOB.address(), Optional.empty(), Wei.ZERO, Bytes.fromHex("60015f5360015ff3"), 0);
+
+    var untraced = legs.simulate(NOTHING, paying);
+    var traced = legs.simulate(NOTHING, paying, funding, creating);
+
+    var withoutCode = new Payees.Payee(stranger, Payees.Kind.WITHOUT_CODE);
+    assertThat(untraced.traced()).isFalse();
+    assertThat(untraced.payees().paid()).containsExactly(withoutCode);
+    assertThat(untraced.transactions().getFirst().logs()).isEmpty();
+    assertThat(traced.payees().paid())
+        .containsExactly(withoutCode, new Payees.Payee(created, Payees.Kind.OTHER_CONTRACT));
   }
 
   @Test

@@ -21,8 +21,7 @@ final class InitCode {
   }
 
   InitCode write(int session) {
-    var input = words(PingPongXts.PEER.value(), 1, session, 160, 192, 0, 0);
-    return call(MailboxView.WRITE.toHex() + input, ALL_GAS).passFailureOn();
+    return call(writeOf(session), ALL_GAS).passFailureOn();
   }
 
   InitCode read(int session) {
@@ -32,6 +31,15 @@ final class InitCode {
   /** Reads as in {@code try/catch}. */
   InitCode tryRead(int session) {
     return call(readOf(session), ALL_GAS).add("50");
+  }
+
+  /** Reads as in {@code try/catch}, with enough gas for the read but far less than is left. */
+  InitCode tryReadWithLimit(int session) {
+    return call(readOf(session), "62030000").add("50");
+  }
+
+  InitCode tryWrite(int session) {
+    return call(writeOf(session), ALL_GAS).add("50");
   }
 
   InitCode tryReadWithoutGas(int session) {
@@ -101,6 +109,10 @@ final class InitCode {
 
   private int size() {
     return code.length() / 2;
+  }
+
+  private static String writeOf(int session) {
+    return MailboxView.WRITE.toHex() + words(PingPongXts.PEER.value(), 1, session, 160, 192, 0, 0);
   }
 
   private static String readOf(int session) {

@@ -116,6 +116,8 @@ final class Abi {
       case BridgeContract.Call c ->
           new DynamicStruct(
               typed(c.target(), c.token(), c.amount(), (long) c.amountAt(), c.data()));
+      case Multicall3.Call c -> new DynamicStruct(typed(c.target(), c.allowsFailure(), c.data()));
+      case Multicall3.Result r -> new DynamicStruct(typed(r.succeeded(), r.data()));
       case Long number -> new Uint256(number);
       case BigInteger number -> new Uint256(number);
       case Boolean flag -> new Bool(flag);

@@ -23,6 +23,9 @@ public final class CallRouterContract {
   /** The maximum number of view function calls to other rollups per xT. */
   public static final int MAX_VIEW_REQUESTS = 8;
 
+  /** The selector of the function through which a proxy makes a view call to another rollup. */
+  public static final Bytes LOOK_UP = CALL_ROUTER.selector("lookUp");
+
   /** Caches the call router's address by mailbox, because deriving it hashes the bytecode. */
   private static final Map<Address, Address> BY_MAILBOX = new ConcurrentHashMap<>();
 

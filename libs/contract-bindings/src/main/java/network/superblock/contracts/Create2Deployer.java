@@ -32,9 +32,14 @@ public final class Create2Deployer {
   }
 
   static Address addressOf(Hash32 salt, Bytes initCode) {
+    return addressOf(ADDRESS, salt, initCode);
+  }
+
+  /** Returns the address of a contract that any deployer creates with CREATE2. */
+  static Address addressOf(Address deployer, Hash32 salt, Bytes initCode) {
     var preimage =
         Bytes.fromHex("0xff")
-            .concat(Bytes.of(ADDRESS.toArray()))
+            .concat(deployer.bytes())
             .concat(salt.bytes())
             .concat(Keccak256.hash(initCode).bytes());
     return Address.of(Keccak256.hash(preimage).bytes().slice(12, 32).toArray());

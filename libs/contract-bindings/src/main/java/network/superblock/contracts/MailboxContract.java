@@ -26,6 +26,12 @@ public final class MailboxContract {
   public static final String CLOSED =
       "Superblock: this call crosses rollups. Use the network's wallet RPC or its SDK";
 
+  /**
+   * The sequencer's JSON-RPC method that says whether a call gets that revert, even if a contract
+   * hides it. It takes the parameters of {@code eth_call}.
+   */
+  public static final String CROSSING_METHOD = "superblock_crossesRollups";
+
   private MailboxContract() {}
 
   /** Returns the mailbox's init code, whose only constructor argument is the network's owner. */

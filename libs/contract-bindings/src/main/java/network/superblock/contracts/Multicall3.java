@@ -1,5 +1,6 @@
 package network.superblock.contracts;
 
+import java.util.List;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 
@@ -9,7 +10,50 @@ public final class Multicall3 {
   public static final Address ADDRESS =
       Address.fromHex("0xca11bde05977b3631167028862be2a173976ca11");
 
+  private static final Bytes AGGREGATE3 = Abi.selector("aggregate3((address,bool,bytes)[])");
+
+  /** One call of a batch. */
+  public record Call(Address target, boolean allowsFailure, Bytes data) {}
+
+  /** The return data or revert data of one call of a batch. */
+  public record Result(boolean succeeded, Bytes data) {}
+
   private Multicall3() {}
+
+  public static Bytes aggregate3(List<Call> calls) {
+    return AGGREGATE3.concat(Abi.encode(calls));
+  }
+
+  /** Decodes the calldata of {@code aggregate3}. Returns no calls for other or malformed input. */
+  public static List<Call> callsIn(Bytes input) {
+    if (input.size() < Abi.SELECTOR_SIZE || !input.slice(0, Abi.SELECTOR_SIZE).equals(AGGREGATE3)) {
+      return List.of();
+    }
+    try {
+      var arguments = input.slice(Abi.SELECTOR_SIZE, input.size());
+      return new AbiValues(arguments)
+          .list(each -> {
+            var call = each.nested();
+            return new Call(call.address(), call.flag(), call.bytes());
+          });
+    } catch (AbiMismatchException _) {
+      return List.of();
+    }
+  }
+
+  /** Decodes the return data of {@code aggregate3}. */
+  public static List<Result> resultsIn(Bytes output) {
+    return new AbiValues(output)
+        .list(each -> {
+          var result = each.nested();
+          return new Result(result.flag(), result.bytes());
+        });
+  }
+
+  /** Encodes the return data of {@code aggregate3}. */
+  public static Bytes outputOf(List<Result> results) {
+    return Abi.encode(results);
+  }
 
   /** Returns Multicall3's runtime bytecode, to predeploy it in a genesis file. */
   public static Bytes code() {

@@ -31,6 +31,8 @@ import okhttp3.Interceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Calls the rollups' own JSON-RPC. A call blocks, and fails with a {@link JsonRpcException}. Safe
@@ -58,11 +60,23 @@ public final class RollupNodes {
           "(?i)revert|out of gas|invalid (opcode|jump)|evm error|insufficient funds"
               + "|stack (underflow|limit)|write protection|out of bounds");
 
+  private static final Pattern REVERTED = Pattern.compile("(?i)revert");
+  private static final int NO_SUCH_METHOD = -32601;
+
   /** The outcome of executing a transaction outside an xT. */
   public enum LocalOutcome {
     SUCCEEDS,
+    /** It fails, and has tried to reach another rollup. */
     CROSSES,
-    FAILS
+    /**
+     * It succeeds only because a contract catches the mailbox's revert, so it must not be mined.
+     */
+    CATCHES,
+    FAILS;
+
+    public boolean needsXt() {
+      return this == CROSSES || this == CATCHES;
+    }
   }
 
   private final Map<ChainId, JsonRpcClient> clients = new HashMap<>();
@@ -94,7 +108,7 @@ public final class RollupNodes {
   }
 
   /** Returns whether revert data contains the error for using the mailbox outside an xT. */
-  public static boolean isMailboxClosedError(@Nullable String hex) {
+  private static boolean isMailboxClosedError(@Nullable String hex) {
     return hex != null && hex.contains(CLOSED);
   }
 
@@ -187,14 +201,45 @@ public final class RollupNodes {
       return LocalOutcome.SUCCEEDS;
     }
     var request = TransactionJson.callOf(signed);
+    var parameters = request.arrayNode().add(request).add("latest");
+    JsonNode result;
     try {
-      call(chain, "eth_call", request, "latest");
-      return LocalOutcome.SUCCEEDS;
+      result = call(chain, "eth_call", request, "latest");
     } catch (JsonRpcException e) {
       if (!FAILED.matcher(e.nodeMessage()).find()) {
         throw e;
       }
-      return isMailboxClosedError(e.data()) ? LocalOutcome.CROSSES : LocalOutcome.FAILS;
+      return crosses(chain, parameters, e) ? LocalOutcome.CROSSES : LocalOutcome.FAILS;
+    }
+    return crosses(chain, parameters, result) ? LocalOutcome.CATCHES : LocalOutcome.SUCCEEDS;
+  }
+
+  /** Returns whether a call or an estimate with this result has tried to reach another rollup. */
+  public boolean crosses(ChainId chain, ArrayNode parameters, JsonNode result) {
+    return isMailboxClosedError(result.asString("")) || isCrossingInTrace(chain, parameters);
+  }
+
+  /** Returns whether a call or an estimate with this error has tried to reach another rollup. */
+  public boolean crosses(ChainId chain, ArrayNode parameters, JsonRpcException error) {
+    return isMailboxClosedError(error.data())
+        || (REVERTED.matcher(error.nodeMessage()).find() && isCrossingInTrace(chain, parameters));
+  }
+
+  private boolean isCrossingInTrace(ChainId chain, ArrayNode parameters) {
+    var free = parameters.deepCopy();
+    // An estimate may name fees that its sender could not pay for all the gas of a trace.
+    if (free.path(0) instanceof ObjectNode call) {
+      call.remove(List.of("gasPrice", "maxFeePerGas", "maxPriorityFeePerGas", "nonce"));
+    }
+    try {
+      return call(chain, MailboxContract.CROSSING_METHOD, free.valueStream().toArray())
+          .asBoolean(false);
+    } catch (JsonRpcException e) {
+      // A sequencer that has not been upgraded yet lacks the method.
+      if (e.code() == NO_SUCH_METHOD) {
+        return false;
+      }
+      throw e;
     }
   }
 

@@ -8,6 +8,8 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.simulation.CrossingCheck;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.service.jsonrpc.FairCalls;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -17,6 +19,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -189,6 +192,16 @@ public final class PublicCalls {
               ? executeOnFirst(caller, call)
               : Mono.error(JsonRpcException.methodNotFound(method));
     };
+  }
+
+  /** Runs a user's {@link CrossingCheck} under the limits of {@code eth_call}. */
+  public Mono<JsonNode> crosses(Caller caller, Address mailbox, ArrayNode parameters) {
+    WorkLimits.apply("eth_call", parameters);
+    return execute(
+        caller,
+        () ->
+            BooleanNode.valueOf(
+                CrossingCheck.crosses(clients.forExecution(), mailbox, parameters)));
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -77,6 +78,8 @@ final class RpcMethods {
               caller, given.path(0).isObject() ? given.get(0) : bytes(given).toArray());
       case SimulateLegRequest.METHOD -> simulate(caller, given.path(0));
       case SimulationJson.BUNDLE_METHOD -> plan(caller, given.path(0));
+      case MailboxContract.CROSSING_METHOD ->
+          withoutSettledTags(caller, given).flatMap(it -> calls.crosses(caller, mailbox, it));
       case AnnouncedBlock.METHOD -> calls.read(caller, simulations::nextBlock);
       case "superblock_getNetwork" ->
           Mono.just(
@@ -125,15 +128,17 @@ final class RpcMethods {
         && SettledTags.NAMES.contains(given.at("/0/toBlock").asString(""))) {
       throw JsonRpcException.invalidParams("a filter cannot end at this tag; use eth_getLogs");
     }
-    // Replace the block tags safe and finalized with numbers, since the execution client may not
-    // follow L1. Text replacement works because no other parameter looks like a tag.
+    return withoutSettledTags(caller, given).flatMap(it -> calls.forward(caller, method, it));
+  }
+
+  /** Replaces the tags safe and finalized by numbers, since the client may not follow L1. */
+  private Mono<ArrayNode> withoutSettledTags(Caller caller, ArrayNode given) {
+    // Text replacement works because no other parameter looks like a tag.
     var text = Mono.just(given.toString());
     for (var tag : SettledTags.NAMES) {
       text = text.flatMap(json -> resolve(caller, tag, json));
     }
-    return text.map(JsonMapper.shared()::readTree)
-        .cast(ArrayNode.class)
-        .flatMap(resolved -> calls.forward(caller, method, resolved));
+    return text.map(JsonMapper.shared()::readTree).cast(ArrayNode.class);
   }
 
   private Mono<String> resolve(Caller caller, String tag, String json) {

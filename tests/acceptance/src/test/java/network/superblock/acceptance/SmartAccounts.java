@@ -131,7 +131,7 @@ public final class SmartAccounts {
     return by.transact(rollup, Optional.empty(), creation, CREATION_GAS).created().orElseThrow();
   }
 
-  private static Bytes call(String signature, Object... values) {
+  static Bytes call(String signature, Object... values) {
     var hash = Keccak256.hash(Bytes.of(signature.getBytes(US_ASCII)));
     return hash.bytes().slice(0, 4).concat(encode(values));
   }

@@ -69,6 +69,11 @@ public final class TokenPair {
     return receipt.created().orElseThrow();
   }
 
+  /** Deploys a contract with this runtime code. */
+  Address deployCode(ChainId chain, String code) {
+    return deploy(chain, Bytes.fromHex("60%02x8060095f395ff3".formatted(code.length() / 2) + code));
+  }
+
   Address on(ChainId chain) {
     return requireNonNull(addresses.get(chain));
   }
@@ -112,7 +117,7 @@ public final class TokenPair {
     return SignedTransaction.sign(body, user.signingKey(), A);
   }
 
-  private static Bytes transferTo(ChainId chain, Address receiver, long amount) {
+  static Bytes transferTo(ChainId chain, Address receiver, long amount) {
     return TokenContract.crosschainTransfer(chain, receiver, BigInteger.valueOf(amount));
   }
 
@@ -138,13 +143,29 @@ public final class TokenPair {
 
   /** Takes the minimum in another token on B. */
   SignedOrder order(DevKey user, long nonce, long amount, Address received, long atLeastOnB) {
+    var transfer = new SmartAccounts.Call(on(A), transferTo(B, user.address(), amount));
+    return order(user, nonce, amount, transfer, received, atLeastOnB);
+  }
+
+  /** Signs a user's first order, which spends one token on this call and has no minimum. */
+  SignedOrder order(DevKey user, Address app, Bytes data) {
+    return order(user, 0, 1, new SmartAccounts.Call(app, data), on(B), 0);
+  }
+
+  private SignedOrder order(
+      DevKey user,
+      long nonce,
+      long amount,
+      SmartAccounts.Call call,
+      Address received,
+      long atLeastOnB) {
     var deadline = BigInteger.valueOf(DEADLINE);
     var permitted = new Permit2.TokenPermissions(on(A), BigInteger.valueOf(amount + FEE));
     var permit = new Permit2.Permit(permitted, BigInteger.valueOf(nonce), deadline);
     var order =
         new OrdersContract.Order(
-            on(A),
-            transferTo(B, user.address(), amount),
+            call.to().orElseThrow(),
+            call.input(),
             user.address(),
             B,
             received,

@@ -6,14 +6,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import network.superblock.clients.execution.rpc.BlockSimulation;
+import network.superblock.clients.execution.rpc.CodeLookup;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.clients.simulation.BundleSimulator;
 import network.superblock.clients.simulation.LegSimulator;
+import network.superblock.contracts.NetworkAccounts;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
@@ -32,9 +37,12 @@ import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.xtqueue.QueueMeters;
 import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.XtQueueProperties;
+import network.superblock.xtqueue.domain.scheduler.planning.Planner;
+import network.superblock.xtqueue.domain.scheduler.planning.ReceiverRule;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -49,6 +57,9 @@ final class PlanningNodes {
 
   /** The response size limit. Traces are large: they include each modified account's code. */
   private static final long MAX_RESPONSE_BYTES = 8 << 20;
+
+  /** The first byte of an EIP-7702 account's code. No contract's code starts with it (EIP-3541). */
+  private static final byte DELEGATION = (byte) 0xef;
 
   private static final Duration POLL = Duration.ofMillis(20);
 
@@ -213,6 +224,47 @@ final class PlanningNodes {
         .run(requester.name(), leg::run)
         .doOnNext(it -> recordResponse(chain, List.of(it)))
         .transform(call -> explained(chain, call));
+  }
+
+  /**
+   * Applies the {@link ReceiverRule} to xTs whose planning is complete. It takes at most one
+   * request for each rollup, and none if the xTs pay only their senders and contracts.
+   *
+   * @param onFailure converts the failure of a rollup's request
+   */
+  Mono<Void> checkReceivers(
+      List<Planner> xts, Requester requester, BiFunction<ChainId, Throwable, Throwable> onFailure) {
+    return Flux.defer(() -> Flux.fromIterable(ReceiverRule.accountsToLookUp(xts).entrySet()))
+        .flatMap(it ->
+            contractsAmong(it.getKey(), List.copyOf(it.getValue()), requester)
+                .onErrorMap(failure -> onFailure.apply(it.getKey(), failure))
+                .map(found -> Map.entry(it.getKey(), found)))
+        .collectMap(Map.Entry::getKey, Map.Entry::getValue)
+        .doOnNext(contracts -> xts.forEach(xt -> ReceiverRule.apply(xt, contracts)))
+        .then();
+  }
+
+  /**
+   * Returns the accounts that have code on a rollup. It omits EIP-7702 accounts, which have a key,
+   * and orders' executors, which their users control on every rollup.
+   */
+  private Mono<Set<Address>> contractsAmong(
+      ChainId chain, List<Address> accounts, Requester requester) {
+    var node = nodes.get(chain);
+    var code =
+        node == null
+            ? runOnSequencer(
+                chain, requester, rpc -> CodeLookup.inLatestBlock(rpc::forward, accounts))
+            : Mono.fromCallable(
+                    () -> CodeLookup.inLatestBlock(node.planning()::callUntrusted, accounts))
+                .subscribeOn(SequencerClients.THREADS)
+                .transform(call -> explained(chain, call));
+    var network = NetworkAccounts.of(mailboxes.mailboxOf(chain).orElseThrow());
+    return code.map(all ->
+        all.entrySet().stream()
+            .filter(it -> it.getValue().get(0) != DELEGATION && !network.isExecutor(it.getValue()))
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet()));
   }
 
   /** Simulates a bundle on one rollup. Returns empty if the node rejects the whole request. */

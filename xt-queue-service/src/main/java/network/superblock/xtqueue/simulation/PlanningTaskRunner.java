@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
@@ -15,6 +16,7 @@ import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.QueueMeters;
 import network.superblock.xtqueue.domain.scheduler.PlanningTask;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
+import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -132,6 +134,17 @@ public final class PlanningTaskRunner {
    * meanwhile, so it gets only half the usual simulation timeout.
    */
   private void plan(BundlePlanner planner, long start) {
+    do {
+      runRounds(planner, start);
+      checkReceivers(planner.planners());
+    } while (planner.planners().stream().anyMatch(xt -> xt.objection().isPresent()));
+  }
+
+  private void checkReceivers(List<Planner> xts) {
+    nodes.checkReceivers(xts, Requester.QUEUE, NoResponseException::new).block();
+  }
+
+  private void runRounds(BundlePlanner planner, long start) {
     var limit = timeouts.simulation().dividedBy(2);
     for (var next = planner.next(clock.instant());
         next.isPresent();
@@ -156,6 +169,7 @@ public final class PlanningTaskRunner {
       var call = Mono.defer(() -> nodes.run(request, Requester.QUEUE));
       planner.recordResult(round, await(chain, call, timeouts.simulation().minus(since(start))));
     }
+    checkReceivers(List.of(planner));
   }
 
   private static <T> T await(ChainId chain, Mono<T> call, Duration left) {

@@ -37,6 +37,7 @@ import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.RequestLimits;
+import network.superblock.protocol.scp.MessageChecks;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
@@ -157,7 +158,8 @@ final class ServeLegs implements Simulation.Legs {
   private boolean askForViews(Planner planner, ChainId requester, SimulatedLeg response) {
     var missingViews = ViewCalls.missingViewsIn(response);
     if (!missingViews.isEmpty()
-        && response.result() instanceof SimulationResult.Failed(var refusal)) {
+        && response.result() instanceof SimulationResult.Failed(var refusal)
+        && !refusal.detail().startsWith(MessageChecks.CAUGHT)) {
       refusal
           .transaction()
           .flatMap(it -> callAt(requester, it.index()))

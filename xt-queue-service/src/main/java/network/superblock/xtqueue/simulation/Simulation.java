@@ -63,6 +63,7 @@ final class Simulation {
         .hasElement()
         .repeat()
         .takeWhile(hasRun -> hasRun)
+        .then(nodes.checkReceivers(List.of(planner), requester, (_, failure) -> failure))
         .then(Mono.fromCallable(() -> requirePrediction(planner)));
   }
 

@@ -10,4 +10,12 @@ public interface ExecutedTransaction {
 
   /** Returns a successful transaction's logs, which may require executing it again. */
   List<ContractLog> logs();
+
+  /**
+   * Returns the logs of {@link #logs}. For a simulated transaction, it adds an ERC-7528 log for
+   * each transfer of ether.
+   */
+  default List<ContractLog> logsAndEtherTransfers() {
+    return logs();
+  }
 }

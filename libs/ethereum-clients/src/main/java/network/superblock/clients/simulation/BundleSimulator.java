@@ -22,6 +22,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.BundleRound.SignedLeg;
+import network.superblock.protocol.planning.Payees;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.planning.SimulatedLeg.CallResult;
 import network.superblock.protocol.scp.LegBudget;
@@ -29,9 +30,9 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 
 /**
- * Simulates one rollup's legs of a bundle in a single {@code eth_simulateV1}. It checks nonces only
- * for sponsored transactions, since the queue checks all others. Thread-safe. See
- * docs/spec/queue.md, "Plans".
+ * Simulates one rollup's legs of a bundle with {@code eth_simulateV1}, and repeats them in a {@link
+ * SecondRun} if any succeeds. It checks nonces only for sponsored transactions, since the queue
+ * checks all others. Thread-safe. See docs/spec/queue.md, "Plans".
  */
 public final class BundleSimulator {
 
@@ -45,6 +46,9 @@ public final class BundleSimulator {
 
   /** A leg that is excluded from the simulation because it cannot be valid in this block. */
   private record Excluded(VoteRefusal refusal) implements PreparedLeg {}
+
+  /** A leg that has succeeded, with its position in the bundle and the range of its calls. */
+  private record SucceededLeg(int position, int start, int end, LegPayments payments) {}
 
   private final MailboxView mailbox;
   private final DecodedTransactions transactions;
@@ -84,7 +88,8 @@ public final class BundleSimulator {
     }
     return block
         .runUntraced(calls)
-        .map(all -> read(round, legs, all.subList(ofDraft, all.size())))
+        .flatMap(all ->
+            checked(block, calls, all, legs, read(round, legs, all.subList(ofDraft, all.size()))))
         .or(() -> traceIfAlone(block, round));
   }
 
@@ -162,6 +167,68 @@ public final class BundleSimulator {
     return new Included(calls);
   }
 
+  /**
+   * Adds the payees to the legs that have succeeded, and refuses the first one that has caught a
+   * revert. The planner simulates the legs after that one again. Returns empty if the client
+   * rejects the second run.
+   *
+   * @param calls the draft's calls, and then those of the legs
+   */
+  private Optional<List<SimulatedLeg>> checked(
+      BlockSimulation block,
+      List<Call> calls,
+      List<ExecutedTransaction> executed,
+      List<PreparedLeg> legs,
+      List<SimulatedLeg> responses) {
+    var succeeded = new ArrayList<SucceededLeg>();
+    var end = calls.size();
+    for (var position = legs.size() - 1; position >= 0; position--) {
+      var start = end - callsOf(legs.get(position)).size();
+      if (responses.get(position).result() instanceof SimulationResult.Succeeded) {
+        var senders = calls.subList(start + 1, end).stream().map(Call::sender).toList();
+        succeeded.addFirst(
+            new SucceededLeg(
+                position,
+                start,
+                end,
+                new LegPayments(mailbox, senders, executed.subList(start + 1, end))));
+      }
+      end = start;
+    }
+    if (succeeded.isEmpty()) {
+      return Optional.of(responses);
+    }
+    var receivers =
+        succeeded.stream().flatMap(leg -> leg.payments().receivers().stream()).distinct().toList();
+    return SecondRun.of(
+            block, mailbox, calls.subList(0, succeeded.getLast().end()), executed, receivers)
+        .map(second -> completed(responses, succeeded, second));
+  }
+
+  private static List<SimulatedLeg> completed(
+      List<SimulatedLeg> responses, List<SucceededLeg> succeeded, SecondRun second) {
+    var completed = new ArrayList<>(responses);
+    for (var leg : succeeded) {
+      var it = responses.get(leg.position());
+      completed.set(
+          leg.position(),
+          new SimulatedLeg(
+              it.result(),
+              it.transactions(),
+              it.traced(),
+              it.logs(),
+              leg.payments().payees(second.code())));
+    }
+    var caught =
+        new SimulatedLeg(new SimulationResult.Failed(CaughtReverts.UNNAMED), List.of(), false);
+    succeeded.stream()
+        .filter(leg ->
+            second.caughtIn().stream().anyMatch(call -> call >= leg.start() && call < leg.end()))
+        .findFirst()
+        .ifPresent(leg -> completed.set(leg.position(), caught));
+    return completed;
+  }
+
   private List<SimulatedLeg> read(
       BundleRound round, List<PreparedLeg> legs, List<ExecutedTransaction> executed) {
     var responses = new ArrayList<SimulatedLeg>();
@@ -200,8 +267,9 @@ public final class BundleSimulator {
     var logs = LogsDigest.of(ran.stream().flatMap(each -> each.logs().stream()).toList());
     return LegSimulator.checkTips(block, leg.partners(), leg.inbox(), leg.transactions(), ran)
         .map(unpaid -> new SimulatedLeg(new SimulationResult.Failed(unpaid), List.of(), false))
-        .orElseGet(
-            () -> new SimulatedLeg(result, ran.stream().map(this::brief).toList(), false, logs));
+        .orElseGet(() ->
+            new SimulatedLeg(
+                result, ran.stream().map(this::brief).toList(), false, logs, Payees.NONE));
   }
 
   /**
@@ -221,7 +289,8 @@ public final class BundleSimulator {
     var traced = new LegSimulator(block, mailbox.mailbox(), alone).run();
     var results =
         traced.transactions().stream().map(it -> brief(it.gasUsed(), it.usedMailbox())).toList();
-    return Optional.of(List.of(new SimulatedLeg(traced.result(), results, true)));
+    return Optional.of(
+        List.of(new SimulatedLeg(traced.result(), results, true, traced.logs(), traced.payees())));
   }
 
   private CallResult brief(ExecutedTransaction ran) {

@@ -94,6 +94,11 @@ public final class LegResultReader {
     return new Succeeded(accesses);
   }
 
+  /** Returns the position of the transaction at which the leg stopped, or else the leg's size. */
+  int stoppedAt() {
+    return index;
+  }
+
   /** Processes a leg's next transaction. Returns a result if the leg cannot continue after it. */
   private Optional<SimulationResult> next(TracedTransaction transaction) {
     var summary = transaction.summary();

@@ -7,19 +7,23 @@ import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NONCE_T
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import network.superblock.clients.execution.ExecutedTransaction;
 import network.superblock.clients.execution.TracedTransaction;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.BlockSimulation.Call;
+import network.superblock.clients.execution.rpc.CodeLookup;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.MailboxView;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.TransactionDecoder;
@@ -29,8 +33,10 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.ResultBudget;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.Payees;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.planning.SimulatedLeg.CallResult;
@@ -61,8 +67,12 @@ public final class LegSimulator {
   private final MailboxView mailbox;
   private final SimulateLegRequest leg;
   private final Round round;
-  private final LegResultReader reader;
+
+  private final CaughtReverts caughtReverts;
   private final Set<SignedTransaction> validated = new HashSet<>();
+
+  /** The senders of the traced transactions. */
+  private final List<Address> senders = new ArrayList<>();
 
   /**
    * Creates a single-use simulator for one leg.
@@ -74,7 +84,8 @@ public final class LegSimulator {
     this.leg = leg;
     this.round = leg.round();
     this.mailbox = new MailboxView(round.chain(), mailbox);
-    this.reader = new LegResultReader(this.mailbox, round.inbox().size(), this::withTransaction);
+
+    this.caughtReverts = new CaughtReverts(block, this.mailbox);
   }
 
   /** Returns the most gas that one execution of this leg can use in a simulation. */
@@ -122,12 +133,30 @@ public final class LegSimulator {
     return block
         .runUntraced(calls)
         .filter(all -> !all.getFirst().summary().failed())
-        .map(all -> all.subList(1, all.size()))
-        .filter(ran -> ran.stream().limit(tokenCalls).allMatch(LegSimulator::hadAmpleGas))
-        .map(ran ->
-            LegResultReader.overBudget(ran.stream().map(ExecutedTransaction::summary).toList())
-                .map(LegSimulator::refused)
-                .orElseGet(() -> toSimulatedLeg(reader.readUntraced(ran), ran, false)));
+        .filter(all -> all.stream().skip(1).limit(tokenCalls).allMatch(LegSimulator::hadAmpleGas))
+        .flatMap(all -> readUntraced(calls, all));
+  }
+
+  /** Reads the results of {@code begin} and the leg. Returns empty if the leg must be traced. */
+  private Optional<SimulatedLeg> readUntraced(List<Call> calls, List<ExecutedTransaction> all) {
+    var ran = all.subList(1, all.size());
+    var overBudget =
+        LegResultReader.overBudget(ran.stream().map(ExecutedTransaction::summary).toList());
+    if (overBudget.isPresent()) {
+      return overBudget.map(LegSimulator::refused);
+    }
+    var result = newReader().readUntraced(ran);
+    if (!(result instanceof SimulationResult.Succeeded)) {
+      return Optional.of(new SimulatedLeg(result, List.of(), false));
+    }
+    var payments = new LegPayments(mailbox, calls.stream().skip(1).map(Call::sender).toList(), ran);
+    return SecondRun.of(block, mailbox, calls, all, payments.receivers())
+        .filter(second -> second.caughtIn().isEmpty())
+        .map(second -> succeeded(result, ran, payments.payees(second.code()), false));
+  }
+
+  private LegResultReader newReader() {
+    return new LegResultReader(mailbox, round.inbox().size(), this::withTransaction);
   }
 
   private static boolean hadAmpleGas(ExecutedTransaction tokenCall) {
@@ -146,17 +175,58 @@ public final class LegSimulator {
       return refused(closed.get());
     }
     var executed = new ArrayList<TracedTransaction>();
+    var caughtIn = OptionalInt.empty();
     for (var index = 0; index < leg.size(); index++) {
       var refusal = execute(index, executed);
       if (refusal.isPresent()) {
         return refused(refusal.get());
       }
       afterEach.run();
+      if (caughtIn.isEmpty() && caughtReverts.isInLast(executed.getLast().summary())) {
+        caughtIn = OptionalInt.of(index);
+      }
       if (executed.getLast().summary().failed()) {
         break;
       }
     }
-    return toSimulatedLeg(reader.read(executed), executed, true);
+    return readTraced(executed, caughtIn);
+  }
+
+  /**
+   * Reads the results of the leg's traced transactions.
+   *
+   * @param caughtIn the first transaction that has caught a revert of the mailbox or the router
+   */
+  private SimulatedLeg readTraced(List<TracedTransaction> executed, OptionalInt caughtIn) {
+    var reader = newReader();
+    var result = reader.read(executed);
+    var stop = reader.stoppedAt();
+    if (caughtIn.orElse(stop) < stop) {
+      var index = caughtIn.getAsInt();
+      return refused(withTransaction(caughtReverts.refusalOf(executed.get(index)), index));
+    }
+    if (!(result instanceof SimulationResult.Succeeded)) {
+      // A missing view comes first, because the rest of the transaction has run without its result.
+      return caughtReverts
+          .hiddenViewIn(executed.get(stop))
+          .map(refusal -> refused(withTransaction(refusal, stop)))
+          .orElseGet(() -> new SimulatedLeg(result, List.of(), true));
+    }
+    var payments = new LegPayments(mailbox, senders, executed);
+    return succeeded(result, executed, payments.payees(codeOf(payments.receivers())), true);
+  }
+
+  /** Returns the start of the accounts' code after the traced transactions. */
+  private Map<Address, Bytes> codeOf(List<Address> accounts) {
+    if (accounts.isEmpty()) {
+      return Map.of();
+    }
+    var lookup =
+        block
+            .runUntraced(List.of(CodeLookup.call(accounts)), CodeLookup.CODE)
+            .orElseThrow(
+                () -> JsonRpcException.internal("the client does not read the receivers' code"));
+    return CodeLookup.read(accounts, lookup.getFirst().summary().output());
   }
 
   private Optional<VoteRefusal> openMailbox() {
@@ -199,6 +269,7 @@ public final class LegSimulator {
                 Optional.of(withTransaction(invalid(reason).refusal(), index));
             case BlockSimulation.Ran(var transaction) -> {
               executed.add(transaction);
+              senders.add(call.sender());
               yield LegResultReader.overBudget(
                   executed.stream().map(TracedTransaction::summary).toList());
             }
@@ -281,11 +352,12 @@ public final class LegSimulator {
     return new Valid(new Call(sender, body));
   }
 
-  private SimulatedLeg toSimulatedLeg(
-      SimulationResult result, List<? extends ExecutedTransaction> executed, boolean isTraced) {
-    if (!(result instanceof SimulationResult.Succeeded)) {
-      return new SimulatedLeg(result, List.of(), isTraced);
-    }
+  /** Completes the result of a leg whose transactions have succeeded, and checks its tips. */
+  private SimulatedLeg succeeded(
+      SimulationResult result,
+      List<? extends ExecutedTransaction> executed,
+      Payees payees,
+      boolean isTraced) {
     var unpaid =
         checkTips(leg.block(), round.partners(), round.inbox(), leg.transactions(), executed);
     if (unpaid.isPresent()) {
@@ -300,7 +372,7 @@ public final class LegSimulator {
           CallResult.within(
               capacity, summary.gasUsed(), usedMailbox, summary.output(), each.logs()));
     }
-    return new SimulatedLeg(result, results, isTraced);
+    return new SimulatedLeg(result, results, isTraced, LogsDigest.UNKNOWN, payees);
   }
 
   /**

@@ -14,9 +14,14 @@ import network.superblock.protocol.scp.SimulationResult;
  * @param transactions one entry per transaction if the leg succeeded, otherwise empty
  * @param traced whether the client traced the leg's calls, even if that was not requested
  * @param logs a hash of the leg's event logs, if it succeeded in the simulation of a bundle
+ * @param payees the accounts that the leg pays, if it succeeded
  */
 public record SimulatedLeg(
-    SimulationResult result, List<CallResult> transactions, boolean traced, LogsDigest logs) {
+    SimulationResult result,
+    List<CallResult> transactions,
+    boolean traced,
+    LogsDigest logs,
+    Payees payees) {
 
   /** The maximum bytes of return data and logs that a simulation reports for one leg. */
   public static final int RESULT_BYTES = 32 << 10;
@@ -57,9 +62,9 @@ public record SimulatedLeg(
     }
   }
 
-  /** Creates a leg's simulation result for which the hash of its event logs is unknown. */
+  /** Creates the result of a leg that pays nobody, and whose logs' hash is unknown. */
   public SimulatedLeg(SimulationResult result, List<CallResult> transactions, boolean traced) {
-    this(result, transactions, traced, LogsDigest.UNKNOWN);
+    this(result, transactions, traced, LogsDigest.UNKNOWN, Payees.NONE);
   }
 
   /**

@@ -28,6 +28,14 @@ public final class MessageChecks {
       "a leg must write and read the same messages each time it runs, so build them from its"
           + " arguments and read them in calls that do not revert; ";
 
+  /**
+   * The start of the error message for a transaction that succeeds despite a failed mailbox call.
+   */
+  public static final String CAUGHT = "a contract catches the failure of a cross-rollup call";
+
+  /** The start of the error message for a leg that pays an account which can never spend it. */
+  public static final String LOST_PAYMENT = "a payment would be lost";
+
   private MessageChecks() {}
 
   /** Refuses a leg whose messages cannot reach its {@code peers}, the xT's other rollups. */

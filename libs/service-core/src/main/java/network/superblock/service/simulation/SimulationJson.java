@@ -11,12 +11,14 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
+import network.superblock.protocol.planning.Payees;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes simulation requests and results as JSON. */
 public final class SimulationJson {
@@ -143,6 +145,7 @@ public final class SimulationJson {
    * @throws IllegalArgumentException if it is malformed, or does not match the request
    */
   public static Optional<List<SimulatedLeg>> bundleResponse(JsonNode json, BundleRound round) {
+    json.path("legs").forEach(SimulationJson::defaultPayees);
     var response = read(json, BundleResponse.class);
     if (response.refused()) {
       return Optional.empty();
@@ -188,7 +191,15 @@ public final class SimulationJson {
    * @throws IllegalArgumentException if it is malformed
    */
   public static SimulatedLeg response(JsonNode json) {
+    defaultPayees(json);
     return read(json, SimulatedLeg.class);
+  }
+
+  /** Completes the result of a sequencer whose release does not report payees. */
+  private static void defaultPayees(JsonNode leg) {
+    if (leg instanceof ObjectNode fields && !fields.has("payees")) {
+      fields.set("payees", JSON.valueToTree(Payees.NONE));
+    }
   }
 
   private static <T> T read(JsonNode json, Class<T> type) {

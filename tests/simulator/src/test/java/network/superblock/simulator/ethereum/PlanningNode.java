@@ -22,6 +22,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.BundleRound.SignedLeg;
+import network.superblock.protocol.planning.Payees;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.planning.SimulatedLeg.CallResult;
@@ -183,7 +184,9 @@ public final class PlanningNode {
       if (!run.isValid() && result.equals(run.result())) {
         return new RoundResponse.Refused();
       }
-      responses.add(new SimulatedLeg(result, callsOf(leg, result), false, execution.logsOfLeg()));
+      responses.add(
+          new SimulatedLeg(
+              result, callsOf(leg, result), false, execution.logsOfLeg(), Payees.NONE));
     }
     return new RoundResponse.Ran(responses);
   }

@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.CallWatch;
 import network.superblock.clients.execution.ExecutedTransaction;
 import network.superblock.clients.execution.TracedTransaction;
+import network.superblock.contracts.AssetTransfer;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
@@ -70,7 +73,12 @@ public final class BlockSimulation {
   public enum Dialect {
     /** The clients that offer geth's tracers: geth, op-geth and op-reth. */
     GETH,
-    ANVIL
+    ANVIL;
+
+    /** Returns the tracer that counts a transaction's calls by selector and calldata size. */
+    public String selectorsTracer() {
+      return this == GETH ? Tracers.SELECTORS : SELECTORS_SCRIPT;
+    }
   }
 
   /** An unsigned transaction to simulate. It runs with its sender's next nonce. */
@@ -119,6 +127,11 @@ public final class BlockSimulation {
     return current(account, "balance", "eth_getBalance");
   }
 
+  /** Returns an account's code in the parent block. */
+  public Bytes code(Address account) {
+    return Hex.bytes(rpc.call("eth_getCode", account.toString(), Map.of("blockHash", parent)));
+  }
+
   private BigInteger current(Address account, String field, String method) {
     return Hex.integer(
         Hex.field(state.path(account.toString()), field)
@@ -134,13 +147,19 @@ public final class BlockSimulation {
    * @throws JsonRpcException if the client lacks the method, the parent block or its state
    */
   public Optional<List<ExecutedTransaction>> runUntraced(List<Call> calls) {
+    return runUntraced(calls, Map.of());
+  }
+
+  /** Simulates calls as {@link #runUntraced(List)} does, with other code in some accounts. */
+  public Optional<List<ExecutedTransaction>> runUntraced(
+      List<Call> calls, Map<Address, Bytes> code) {
     var all = new ArrayList<Map<String, Object>>();
     for (var call : calls) {
       all.add(Tracers.call(call.sender(), call.body()));
       all.getLast().remove("nonce");
     }
     try {
-      var results = simulate(all, state);
+      var results = simulate(all, withCode(state, code));
       return Optional.of(results.valueStream().map(BlockSimulation::untraced).toList())
           .filter(each -> each.size() == calls.size());
     } catch (ResponseTooLargeException _) {
@@ -157,9 +176,17 @@ public final class BlockSimulation {
     }
   }
 
+  private static ObjectNode withCode(ObjectNode overrides, Map<Address, Bytes> code) {
+    var all = overrides.deepCopy();
+    code.forEach(
+        (account, it) -> all.withObjectProperty(account.toString()).put("code", it.toString()));
+    return all;
+  }
+
   private JsonNode simulate(List<Map<String, Object>> calls, ObjectNode before) {
     var only = Map.of("blockOverrides", block, "stateOverrides", before, "calls", calls);
-    var blocks = rpc.call("eth_simulateV1", Map.of("blockStateCalls", List.of(only)), parent);
+    var request = Map.of("blockStateCalls", List.of(only), "traceTransfers", true);
+    var blocks = rpc.call("eth_simulateV1", request, parent);
     return Hex.required(blocks.path(0), "calls");
   }
 
@@ -181,8 +208,18 @@ public final class BlockSimulation {
         result.path("logs").valueStream().map(BlockJson::log).toList());
   }
 
-  private record Untraced(CallSummary summary, List<ContractLog> logs)
-      implements ExecutedTransaction {}
+  private record Untraced(CallSummary summary, List<ContractLog> logsAndEtherTransfers)
+      implements ExecutedTransaction {
+
+    @Override
+    public List<ContractLog> logs() {
+      return withoutEtherTransfers(logsAndEtherTransfers);
+    }
+  }
+
+  private static List<ContractLog> withoutEtherTransfers(List<ContractLog> logs) {
+    return logs.stream().filter(log -> !log.contract().equals(AssetTransfer.ETHER)).toList();
+  }
 
   /**
    * Simulates a transaction with {@code debug_traceCall}, on the state left by this simulation's
@@ -195,8 +232,7 @@ public final class BlockSimulation {
     var step = new Step(json, state.deepCopy());
     last = step;
     try {
-      var selectors =
-          step.trace(dialect == Dialect.GETH ? Tracers.SELECTORS : SELECTORS_SCRIPT, Map.of());
+      var selectors = step.trace(dialect.selectorsTracer(), Map.of());
       if (Tracers.inputBytes(selectors) > Tracers.MAX_INPUT_BYTES) {
         return new Ran(new Traced(step, Tracers.summaryWithoutOutcome(selectors)));
       }
@@ -218,6 +254,15 @@ public final class BlockSimulation {
    */
   public JsonNode traceLast(String tracer, Map<String, ?> configuration) {
     return requireNonNull(last, "no transaction has run").trace(tracer, configuration);
+  }
+
+  /** Repeats the last {@link #run} with other code in some accounts, and returns its gas used. */
+  public long gasOfLastWith(Map<Address, Bytes> code) {
+    var step = requireNonNull(last, "no transaction has run");
+    var outcome =
+        new Step(step.call, withCode(step.before, code))
+            .trace(Tracers.OUTCOME, Tracers.ONLY_TOP_CALL);
+    return Hex.quantity(Hex.required(outcome, "gasUsed"));
   }
 
   private void apply(JsonNode changes) {
@@ -252,6 +297,11 @@ public final class BlockSimulation {
 
     @Override
     public List<ContractLog> logs() {
+      return withoutEtherTransfers(step.logs());
+    }
+
+    @Override
+    public List<ContractLog> logsAndEtherTransfers() {
       return step.logs();
     }
 
@@ -296,10 +346,15 @@ public final class BlockSimulation {
         // Anvil's eth_simulateV1 cannot create a contract.
         logs =
             dialect == Dialect.ANVIL
-                ? Tracers.logsOf(trace(Tracers.OUTCOME, Tracers.WITH_LOGS))
-                : untraced(simulate(List.of(call), before).path(0)).logs();
+                ? tracedLogs()
+                : untraced(simulate(List.of(call), before).path(0)).logsAndEtherTransfers();
       }
       return logs;
+    }
+
+    private List<ContractLog> tracedLogs() {
+      var top = trace(Tracers.OUTCOME, Tracers.WITH_LOGS);
+      return Stream.concat(Tracers.logsOf(top).stream(), Tracers.etherTransfersOf(top)).toList();
     }
   }
 }

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.CallWatch;
+import network.superblock.contracts.AssetTransfer;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -92,7 +94,7 @@ public final class Tracers {
    * Counts the calls per selector in a {@code 4byteTracer} result, whose keys have the form {@code
    * selector-size}.
    */
-  private static Map<Bytes, Long> callsBySelector(JsonNode selectors) {
+  public static Map<Bytes, Long> callsBySelector(JsonNode selectors) {
     var calls = new HashMap<Bytes, Long>();
     selectors.forEachEntry((key, count) ->
         calls.merge(Bytes.fromHex(key.substring(0, key.indexOf('-'))), count.asLong(), Long::sum));
@@ -128,6 +130,24 @@ public final class Tracers {
     }
     inner.valueStream().skip(done).map(Tracers::logsOf).forEach(logs::addAll);
     return logs;
+  }
+
+  /** Lists the lasting transfers of ether in a {@code callTracer} frame and its inner calls. */
+  static Stream<ContractLog> etherTransfersOf(JsonNode call) {
+    if (call.has("error")) {
+      return Stream.empty();
+    }
+    var own =
+        Hex.field(call, "value")
+            .map(Hex::integer)
+            .filter(wei ->
+                wei.signum() > 0
+                    && !call.path("type").asString("").matches("DELEGATECALL|CALLCODE"))
+            .map(wei ->
+                AssetTransfer.etherLog(
+                    Hex.address(call.path("from")), Hex.address(call.path("to")), wei));
+    return Stream.concat(
+        own.stream(), call.path("calls").valueStream().flatMap(Tracers::etherTransfersOf));
   }
 
   /** Returns a JavaScript tracer that finds the first failed call of a given contract function. */

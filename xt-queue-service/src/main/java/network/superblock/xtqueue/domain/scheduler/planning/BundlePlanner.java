@@ -282,6 +282,14 @@ public final class BundlePlanner {
     }
   }
 
+  /**
+   * Returns the planners of the bundle's xTs once there is no {@link #next} round. If the caller
+   * makes one of them fail, {@link #next} removes its xT and may return further rounds.
+   */
+  public List<Planner> planners() {
+    return batch.stream().map(Member::planner).toList();
+  }
+
   /** Returns the planned bundle once all simulations are done; empty if every xT was dropped. */
   public Optional<Bundle> bundle() {
     var xts = new ArrayList<XtRequest>();

@@ -20,6 +20,7 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.LegPolicy;
+import network.superblock.protocol.planning.Payees;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult.Failed;
@@ -164,6 +165,21 @@ public final class Planner {
         .<AbortReason>map(each -> new AbortReason.VotedDown(each.getKey(), each.getValue()))
         .or(this::mismatch)
         .or(this::cycle);
+  }
+
+  /** Returns whom each leg pays if the xT would commit, and otherwise an empty map. */
+  SortedMap<ChainId, Payees> payees() {
+    var payees = new TreeMap<ChainId, Payees>();
+    if (objection().isEmpty()) {
+      legs.keySet().forEach(chain -> payees.put(chain, lastResultOf(chain).payees()));
+    }
+    return payees;
+  }
+
+  /** Makes a leg fail that has succeeded in its last simulation. */
+  void refuse(ChainId chain, VoteRefusal refusal) {
+    leg(chain)
+        .recordRun(repetitionOf(chain), new SimulatedLeg(new Failed(refusal), List.of(), true));
   }
 
   /** Returns whether the xT fails on insufficient tips, which lower gas prices could fix. */

@@ -1,0 +1,178 @@
+package network.superblock.acceptance;
+
+import static java.util.Objects.requireNonNull;
+import static network.superblock.acceptance.SmartAccounts.call;
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.Multicall3;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.ContractLog;
+import network.superblock.protocol.queue.StatusName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * A contract that catches a failed cross-rollup call gets the true result, or its xT is refused.
+ */
+@Timeout(240)
+@WholeNetwork
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CaughtRevertsIT {
+
+  private static final DevKey OWNER = Accounts.user(7);
+  private static final Address ROUTER = CallRouterContract.address(ChainSetup.ON_ROLLUPS.mailbox());
+
+  /** The code of a feed that returns its input, or reverts with it if that is 13. */
+  private static final String FEED = "5f35600d8114600f575f5260205ff35b5f5260205ffd";
+
+  /**
+   * The code of a reader. It passes its second word to the address in its first word, and logs and
+   * returns the result, or zero if the call fails. The parameter holds the end of that call.
+   */
+  private static final String READER = "6020355f5260205f60205f%s5f51025f5260205fa060205ff3";
+
+  private final TestDevnet network;
+  private final TokenPair token;
+  private final NodeClient wallet;
+  private final Address feed;
+  private final Address proxy;
+  private final Address byView;
+  private final Address byCall;
+
+  CaughtRevertsIT(TestDevnet network) {
+    this.network = network;
+    this.token = new TokenPair(network, OWNER, 500);
+    this.wallet = new NodeClient(network.console().walletRpcUrl(A));
+    this.feed = token.deployCode(B, FEED);
+    this.byView = token.deployCode(A, READER.formatted("5f355afa"));
+    this.byCall = token.deployCode(A, READER.formatted("5f5f355af1"));
+    this.proxy = wallet.read(ROUTER, CallRouterContract.proxyOf(B, feed));
+    var creation = call("createProxy(uint256,address)", B.value(), feed);
+    OWNER.transact(network.console().rollup(A), Optional.of(ROUTER), creation, 300_000);
+  }
+
+  @Test
+  void aPreparedCallOrViewGetsItsResultAlthoughAPostFollows() {
+    for (var reader : List.of(byCall, byView)) {
+      var calls =
+          UnsignedXt.of(
+              A, UnsignedCall.of(OWNER.address(), Multicall3.ADDRESS, readAndPost(reader)));
+      var xt = TestDevnet.signerOf(OWNER).sign(calls, network.console().xts().prepare(calls));
+
+      network.waitFor(network.console().submit(xt), INCLUDED);
+
+      assertThat(loggedBy(reader, RollupView.hashOf(xt.transactionsOn(A).getLast())))
+          .containsExactly(word(2000));
+    }
+  }
+
+  @Test
+  void anXtThatLacksTheViewIsRefusedEvenIfReputationLetsItSkipTheSoloSimulation()
+      throws SQLException {
+    Reputations.grant(network, List.of(OWNER.address()));
+    var onA =
+        DevKey.unsigned(
+            network.rollup(A).nextNonce(OWNER),
+            Optional.of(Multicall3.ADDRESS),
+            readAndPost(byView),
+            500_000);
+    var onB =
+        DevKey.unsigned(
+            network.rollup(B).nextNonce(OWNER),
+            Optional.of(ROUTER),
+            CallRouterContract.serve(List.of(A)),
+            500_000);
+    var xt =
+        network.submit(
+            network
+                .demos()
+                .newXt()
+                .add(A, OWNER.signingKey(), onA)
+                .add(B, OWNER.signingKey(), onB)
+                .sign());
+
+    var reason = requireNonNull(network.waitFor(xt, StatusName.ABORTED).reason());
+
+    assertThat(reason.summary()).contains("catches", "ViewMissing");
+  }
+
+  @Test
+  void aWalletsCallEstimateAndTransactionCrossAlthoughNothingShowsTheRevert() {
+    var user = token.newWallet(1);
+    var nonce = 0;
+    for (var reader : List.of(byCall, byView)) {
+      var read = read(reader, 2000);
+      var request =
+          Map.of(
+              "from",
+              user.address().toString(),
+              "to",
+              reader.toString(),
+              "data",
+              read.data().toString());
+      assertThat(wallet.call("eth_call", request, "latest").asString())
+          .isEqualTo(word(2000).toString());
+      var gas = Long.decode(wallet.call("eth_estimateGas", request).asString());
+
+      var hash = wallet.send(user.sign(A, nonce++, Optional.of(reader), read.data(), gas));
+
+      assertThat(loggedBy(reader, hash)).containsExactly(word(2000));
+    }
+  }
+
+  @Test
+  void ofABatchOfViewsOnlyTheOneThatRevertsFails() {
+    var batch = Multicall3.aggregate3(List.of(read(byView, 4), read(byView, 13), read(byView, 5)));
+    var request = Map.of("to", Multicall3.ADDRESS.toString(), "data", batch.toString());
+
+    var output = Bytes.fromHex(wallet.call("eth_call", request, "latest").asString());
+
+    assertThat(Multicall3.resultsIn(output))
+        .containsExactly(
+            new Multicall3.Result(true, word(4)),
+            new Multicall3.Result(false, word(13)),
+            new Multicall3.Result(true, word(5)));
+    assertThatThrownBy(() -> wallet.call("eth_estimateGas", request))
+        .hasMessageContaining(word(13).toString());
+  }
+
+  private Bytes readAndPost(Address reader) {
+    var post = call("post(uint256,address,bytes)", B.value(), feed, word(1));
+    return Multicall3.aggregate3(
+        List.of(read(reader, 2000), new Multicall3.Call(ROUTER, false, post)));
+  }
+
+  private Multicall3.Call read(Address reader, long number) {
+    return new Multicall3.Call(reader, true, AbiWord.of(proxy).bytes().concat(word(number)));
+  }
+
+  private List<Bytes> loggedBy(Address reader, Hash32 transaction) {
+    return wallet.awaitSuccess(transaction).logs().stream()
+        .filter(log -> log.contract().equals(reader))
+        .map(ContractLog::data)
+        .toList();
+  }
+
+  private static Bytes word(long number) {
+    return AbiWord.of(number).bytes();
+  }
+}

@@ -1,0 +1,199 @@
+package network.superblock.acceptance;
+
+import static java.util.Objects.requireNonNull;
+import static network.superblock.acceptance.SmartAccounts.call;
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.protocol.queue.StatusName.INCLUDED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.math.BigInteger;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.api.order.SignedOrder;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.XtReason;
+import network.superblock.client.SuperblockClient;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.Multicall3;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.TokenContract;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.queue.StatusName;
+import network.superblock.testkit.ProblemAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+
+/** No way of sending an xT pays an account that can never spend what it gets. */
+@Timeout(240)
+@WholeNetwork
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ReceiversIT {
+
+  private static final DevKey OWNER = Accounts.user(7);
+  private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
+  private static final Address ROUTER = CallRouterContract.address(MAILBOX);
+  private static final Address BRIDGE = BridgeContract.address(MAILBOX);
+  private static final Address ORDERS = OrdersContract.address(MAILBOX);
+  private static final String ONLY_ON_A =
+      "a contract on rollup %s, but has no code on rollup %s".formatted(A, B);
+
+  private final TestDevnet network;
+  private final SuperblockClient console;
+  private final TokenPair token;
+
+  /** A contract on A, whose deployer has no ether on B. */
+  private final Address safe;
+
+  ReceiversIT(TestDevnet network) {
+    this.network = network;
+    this.console = network.console();
+    this.token = new TokenPair(network, OWNER, 500);
+    this.safe =
+        token
+            .newWallet(1)
+            .transact(
+                console.rollup(A), Optional.empty(), Bytes.fromHex("60015f5360015ff3"), 100_000)
+            .created()
+            .orElseThrow();
+  }
+
+  @Test
+  void aContractOfOneRollupIsNotPaidOnAnother() {
+    assertLost(prepare(token.transfer(safe, 1)), safe, ONLY_ON_A);
+
+    var transfer = TokenPair.transferTo(B, safe, 1);
+    assertLost(relay(token.order(token.newUser(10), token.on(A), transfer)), safe, ONLY_ON_A);
+
+    var sponsored = token.newWallet(10).sign(A, 0, Optional.of(token.on(A)), transfer, 600_000);
+    assertThatThrownBy(() -> new NodeClient(console.walletRpcUrl(A)).send(sponsored))
+        .cause()
+        .hasMessageContainingAll(safe.toString(), ONLY_ON_A);
+  }
+
+  @Test
+  void anXtThatGoesStraightIntoABundleIsRefusedToo() throws SQLException {
+    Reputations.grant(network, List.of(OWNER.address()));
+    var onA =
+        DevKey.unsigned(
+            network.rollup(A).nextNonce(OWNER),
+            Optional.of(token.on(A)),
+            TokenPair.transferTo(B, safe, 1),
+            500_000);
+    var onB =
+        DevKey.unsigned(
+            network.rollup(B).nextNonce(OWNER),
+            Optional.of(ROUTER),
+            CallRouterContract.serve(List.of(A)),
+            500_000);
+    var xt =
+        network.submit(
+            network
+                .demos()
+                .newXt()
+                .add(A, OWNER.signingKey(), onA)
+                .add(B, OWNER.signingKey(), onB)
+                .sign());
+
+    assertLost(requireNonNull(network.waitFor(xt, StatusName.ABORTED).reason()), safe, ONLY_ON_A);
+  }
+
+  @Test
+  void etherIsNotPaidToSuchAContractOrToMulticall3OrToTheSendersOwnRemoteAccount() {
+    var home =
+        new UnsignedXt.UnsignedLeg(
+            A,
+            List.of(UnsignedCall.of(OWNER.address(), ROUTER, CallRouterContract.serve(List.of()))));
+    var payment = new UnsignedCall(OWNER.address(), safe, "1", null, null, null, null);
+    assertLost(
+        prepare(
+            new UnsignedXt(
+                List.of(home, new UnsignedXt.UnsignedLeg(B, List.of(payment))), null, null)),
+        safe,
+        ONLY_ON_A);
+
+    assertLost(
+        prepare(token.transfer(Multicall3.ADDRESS, 1)), Multicall3.ADDRESS, "anybody can take it");
+    assertLost(prepare(token.transfer(BRIDGE, 1)), BRIDGE, "one of the network's contracts");
+
+    var account = console.rollup(A).read(BRIDGE, BridgeContract.accountOf(A, OWNER.address()));
+    var route =
+        new BridgeContract.Request(
+            B, Address.ZERO, BigInteger.ONE, List.of(), A, Address.ZERO, BigInteger.ONE, account);
+    var call =
+        new UnsignedCall(
+            OWNER.address(), BRIDGE, "1", BridgeContract.sendAndCall(route), null, null, null);
+    assertLost(prepare(UnsignedXt.of(A, call)), account, "remote account");
+  }
+
+  @Test
+  void aWrapperIsNotPaid() {
+    var introduce =
+        UnsignedXt.of(
+            A,
+            UnsignedCall.of(
+                OWNER.address(),
+                BRIDGE,
+                call("introduce(uint256,address)", B.value(), token.on(A))));
+    network.waitFor(
+        console.submit(
+            TestDevnet.signerOf(OWNER).sign(introduce, console.xts().prepare(introduce))),
+        INCLUDED);
+    var wrapper = console.rollup(B).read(BRIDGE, BridgeContract.wrapperOf(A, token.on(A)));
+
+    assertLost(prepare(token.transfer(wrapper, 1)), wrapper, "a wrapped token's contract");
+  }
+
+  @Test
+  void anOrderLeavesNothingWithItsExecutorOnEitherRollup() {
+    var user = token.newUser(10);
+    var executor = console.rollup(A).read(ORDERS, OrdersContract.executorOf(user.address()));
+    var proxy = console.rollup(B).read(ROUTER, CallRouterContract.proxyOf(A, executor));
+    assertLost(
+        relay(token.order(user, token.on(A), TokenPair.transferTo(B, proxy, 1))),
+        proxy,
+        "the proxy of the order's executor");
+
+    // Multicall3 plays a shop that pays its caller in another token.
+    var goods = new TokenPair(network, OWNER, 1).on(A);
+    OWNER.transact(
+        console.rollup(A),
+        Optional.of(goods),
+        TokenContract.transfer(Multicall3.ADDRESS, BigInteger.ONE),
+        100_000);
+    var buy =
+        Multicall3.aggregate3(
+            List.of(
+                new Multicall3.Call(goods, false, TokenContract.transfer(executor, BigInteger.ONE)),
+                new Multicall3.Call(
+                    BRIDGE, false, call("introduce(uint256,address)", B.value(), goods))));
+    assertLost(relay(token.order(user, Multicall3.ADDRESS, buy)), executor, "the order's executor");
+  }
+
+  private XtReason prepare(UnsignedXt xt) {
+    var prepared = console.xts().prepare(xt);
+    assertThat(prepared.wouldCommit()).isFalse();
+    return requireNonNull(prepared.reason());
+  }
+
+  private XtReason relay(SignedOrder order) {
+    return requireNonNull(
+        ProblemAssertions.assertRefused(() -> console.relayer().relay(order), 422, "would-fail")
+            .reason());
+  }
+
+  private static void assertLost(XtReason reason, Address receiver, String why) {
+    assertThat(reason.summary()).contains(receiver.toString(), why);
+    assertThat(reason.revertData()).isEqualTo(call("ReceiverCannotSpend(address)", receiver));
+  }
+}
