@@ -2,13 +2,11 @@ package network.superblock.xtqueue.simulation;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import network.superblock.api.xt.TransactionPosition;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.ReasonText;
@@ -103,22 +101,5 @@ final class Simulation {
           chain, SimulationException.Kind.SEQUENCER_DECLINED, ReasonText.of(refusal));
     }
     return planner;
-  }
-
-  /**
-   * Lists the transactions that never called the mailbox. Only the mailbox enforces the binding, so
-   * these could be executed on their own, outside their xT.
-   */
-  static List<TransactionPosition> unsafeAlone(Planner planner, List<ChainId> chains) {
-    var positions = new ArrayList<TransactionPosition>();
-    for (var chain : chains) {
-      var results = planner.lastResultOf(chain).transactions();
-      for (var index = 0; index < results.size(); index++) {
-        if (!results.get(index).usedMailbox()) {
-          positions.add(new TransactionPosition(chain, index));
-        }
-      }
-    }
-    return positions;
   }
 }
