@@ -95,7 +95,7 @@ public final class SuperblockCli {
         .setUsageHelpWidth(100)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .registerConverter(URI.class, SuperblockCli::address)
-        .registerConverter(Address.class, Address::fromHex)
+        .registerConverter(Address.class, SuperblockCli::account)
         .registerConverter(XtId.class, SuperblockCli::xtId)
         .registerConverter(ChainId.class, SuperblockCli::chainId)
         .registerConverter(Signature.class, text -> new Signature(Bytes.fromHex(text)))
@@ -133,6 +133,15 @@ public final class SuperblockCli {
     return URI.create(text);
   }
 
+  /** Parses an address. Errors do not repeat the text, which may be a private key by mistake. */
+  private static Address account(String text) {
+    try {
+      return Address.fromHex(text);
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(e.getMessage());
+    }
+  }
+
   private static XtId xtId(String text) {
     if (!text.matches("(0x)?\\p{XDigit}{64}")) {
       throw new TypeConversionException("an xT's id is 0x and 64 hex digits");
@@ -152,9 +161,9 @@ public final class SuperblockCli {
 
   /** Parses a chain id. The registry takes none that JavaScript clients would round. */
   private static ChainId chainId(String text) {
-    var id = Long.parseLong(text);
-    if (id >= 1L << 53) {
-      throw new CommandLine.TypeConversionException("a chain id must be below 2^53");
+    var id = text.matches("\\d{1,16}") ? Long.parseLong(text) : 0;
+    if (id < 1 || id >= 1L << 53) {
+      throw new TypeConversionException("a chain id is a whole number above 0 and below 2^53");
     }
     return new ChainId(id);
   }

@@ -17,6 +17,7 @@ class MistakenOptionsTest {
   @CsvSource({
     GENESIS + " --chain 7 --admin " + TYPO + ", --admin, wrong EIP-55 checksum",
     GENESIS + " --chain 7 --admin " + ZERO + ", --admin, the zero address",
+    GENESIS + " --chain 7.5 --admin " + GOOD + ", --chain, a whole number",
     "rollup leave --chain 7 --key-file k --registry " + TYPO + ", --registry, wrong EIP-55",
     "halt --key-file k --registry " + TYPO + ", --registry, wrong EIP-55",
     "keys rotate k --chain 7 --registry " + TYPO + ", --registry, wrong EIP-55",
@@ -28,7 +29,7 @@ class MistakenOptionsTest {
   void anOptionThatShowsItsOwnMistakeIsNamed(String command, String option, String cause) {
     var said = Terminal.run(command.split(" "));
     assertThat(said.code()).as(said.toString()).isEqualTo(Exit.USAGE);
-    assertThat(said.err()).contains(option, cause);
+    assertThat(said.err()).contains(option, cause).doesNotContain("java.");
     assertThat(said.out()).isEmpty();
   }
 }

@@ -2,7 +2,6 @@ package network.superblock.cli.command;
 
 import java.net.URI;
 import network.superblock.contracts.node.NodeClient;
-import network.superblock.ethereum.Address;
 import picocli.CommandLine.Option;
 
 /** The option for the L1 node's URL. */
@@ -22,13 +21,5 @@ public final class L1Option {
 
   public NodeClient node() {
     return new NodeClient("L1", "--l1", url);
-  }
-
-  public static Address address(String hex) {
-    try {
-      return Address.fromHex(hex);
-    } catch (IllegalArgumentException _) {
-      throw new RefusedException("a contract's address is 0x and 40 hex digits, not " + hex);
-    }
   }
 }

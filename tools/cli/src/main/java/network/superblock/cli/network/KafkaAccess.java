@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import network.superblock.cli.command.KeyFiles;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.command.UnreachableException;
 import network.superblock.cli.kafka.Broker;
@@ -62,11 +63,11 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
    * Extracts the trusted certificates from Kafka client properties, as PEM. The input may be on one
    * line and may include a private key, which the pods must not get.
    */
-  private static Optional<String> authority(Map<String, String> config) throws IOException {
+  private static Optional<String> authority(Map<String, String> config) {
     var pem = config.getOrDefault("ssl.truststore.certificates", "");
     var location = config.get("ssl.truststore.location");
     if (location != null && config.getOrDefault("ssl.truststore.type", "").strip().equals("PEM")) {
-      pem = Files.readString(Path.of(location.strip()));
+      pem = KeyFiles.readText(Path.of(location.strip()));
     }
     return CERTIFICATE
         .matcher(pem)
