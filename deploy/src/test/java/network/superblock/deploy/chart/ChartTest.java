@@ -285,6 +285,17 @@ class ChartTest {
   }
 
   @Test
+  void mountsThePostgresCaThatTheUrlNames() {
+    var tls = "?sslmode=verify-full&sslrootcert=/etc/superblock/keys/postgres-ca.crt";
+    var release = Chart.render(Chart.PRODUCTION, "postgres.url=postgresql://db/superblock" + tls);
+
+    for (var service : List.of("xt-queue-service", "block-store-service", "relayer-service")) {
+      assertThat(release.pod(service).findValue("projected").findValuesAsString("path"))
+          .contains("postgres-ca.crt");
+    }
+  }
+
+  @Test
   void theRelayerIsUnderTheReleasesPolicy() {
     var labels = Chart.production().pod("relayer-service").at("/metadata/labels");
     assertThat(Chart.production().of("NetworkPolicy"))

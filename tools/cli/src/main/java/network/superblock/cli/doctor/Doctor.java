@@ -27,7 +27,7 @@ import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.KeyFile;
-import network.superblock.protocol.Redaction;
+import network.superblock.service.settings.PostgresUrl;
 
 /** Runs the {@code doctor} command's health checks, and suggests a fix for each failure. */
 final class Doctor {
@@ -142,13 +142,21 @@ final class Doctor {
   }
 
   /** Checks that a database responds. The JDBC URL contains the user and the password. */
-  static Finding postgres(String url) {
+  static Finding postgres(String text) {
+    PostgresUrl url;
+    try {
+      url = PostgresUrl.parse("--postgres", text);
+    } catch (IllegalArgumentException e) {
+      return Finding.bad("postgres", "has a malformed URL", String.valueOf(e.getMessage()));
+    }
     var subject = "postgres";
-    try (var connection = DriverManager.getConnection(url)) {
+    try (var connection =
+        DriverManager.getConnection(
+            url.jdbc(), url.user().orElse(null), url.password().orElse(null))) {
       var version = connection.getMetaData().getDatabaseProductVersion();
       return Finding.good(subject, "responds, version " + version);
     } catch (SQLException e) {
-      var reason = String.valueOf(e.getMessage()).replace(url, Redaction.ofUrl(url));
+      var reason = String.valueOf(e.getMessage());
       return Finding.bad(subject, reason, "check host, port, user, password and database");
     }
   }
