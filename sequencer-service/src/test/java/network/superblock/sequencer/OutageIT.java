@@ -7,7 +7,13 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.Map;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+
 import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.service.clock.ManualClock;
@@ -115,6 +121,45 @@ class OutageIT {
     }
   }
 
+  /** The xT's signer pays a shop with the nonce of the xT, which the late commit then uses. */
+  @Test
+  void reportsOnlyThePaymentsThatALateCommitKeeps() {
+    try (var rollup = TestRollup.onAnvil(71_017, clock);
+        var sequencer = RunningSequencer.start(network, rollup)) {
+      var xt = PingPongXts.next(rollup);
+      var vote = vote(xt, rollup, sequencer);
+      var shop = Address.fromHex("5b".repeat(20));
+      var nonce = sequencer.call("eth_getTransactionCount", TestRollup.ALICE.address().toString(), "latest");
+      var fee = Wei.of(10_000_000_000L);
+      var body = Transaction.call(Hex.quantity(nonce.path("result")), 21_000, fee, fee, shop, Bytes.EMPTY);
+      var conflicting = sequencer.send(SignedTransaction.sign(body, TestRollup.ALICE, rollup.chain()));
+
+      passTheWithdrawal(sequencer);
+      var other = makeTwoLocalBlocks(rollup, sequencer);
+      var reportedIn = blockNumberOf(other, sequencer);
+      assertThat(sequencer.isMined(conflicting)).isFalse();
+      publisher.commit(xt, vote);
+
+      await().atMost(TIMEOUT).until(() -> publisher.acceptedOf(rollup).size() == 3);
+      assertThat(blockNumberOf(other, sequencer)).isEqualTo(reportedIn);
+      assertThat(sequencer.isMined(conflicting)).isFalse();
+    }
+  }
+
+  private static String blockNumberOf(SignedTransaction transaction, RunningSequencer sequencer) {
+    var receipt = sequencer.call("eth_getTransactionReceipt", transaction.hash().toString());
+    return receipt.requiredAt("/result/blockNumber").asString();
+  }
+
+  /** Lets a block become due during the vote, and the withdrawal go without a response. */
+  private static void passTheWithdrawal(RunningSequencer sequencer) {
+    clock.set(clock.instant().truncatedTo(SECONDS).plusSeconds(1));
+    sequencer.awaitMetric("superblock_sequencer_votes_withdrawn_total.* 1");
+    sequencer.awaitMetric(
+        "superblock_sequencer_state_seconds_count.*state=\"BuildingFree\".* [1-9][0-9]*");
+    clock.advance(RESPONSE_TIMEOUT);
+  }
+
   private static Vote vote(XtRequest xt, TestRollup rollup, RunningSequencer sequencer) {
     publisher.open(rollup);
     sequencer.awaitInSync();
@@ -126,11 +171,7 @@ class OutageIT {
       TestRollup rollup, RunningSequencer sequencer) {
     network.stopBroker();
     try {
-      clock.set(clock.instant().truncatedTo(SECONDS).plusSeconds(1));
-      sequencer.awaitMetric("superblock_sequencer_votes_withdrawn_total.* 1");
-      sequencer.awaitMetric(
-          "superblock_sequencer_state_seconds_count.*state=\"BuildingFree\".* [1-9][0-9]*");
-      clock.advance(RESPONSE_TIMEOUT);
+      passTheWithdrawal(sequencer);
       var local = makeTwoLocalBlocks(rollup, sequencer);
       assertThat(sequencer.report().blocksWithheld()).isEqualTo(3);
       return local;

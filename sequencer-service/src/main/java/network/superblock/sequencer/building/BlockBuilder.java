@@ -93,7 +93,7 @@ public final class BlockBuilder {
 
         case ClientCommand.ReadBlock(var number) -> read(number);
         case ClientCommand.Repeat repeat -> opCommands().repeat(repeat);
-        case ClientCommand.Trace(var block) -> opCommands().trace(block);
+        case ClientCommand.Trace(var block) -> new BlockReader(client, coordinator).trace(block);
       };
     } catch (RuntimeException e) {
       return failed(command, e);
@@ -120,6 +120,7 @@ public final class BlockBuilder {
     try {
       switch (command) {
         case ClientCommand.Build build when build.isTrial() -> client.endTrial();
+        case ClientCommand.Trace(var block) when !block.includedXts().isEmpty() -> client.endTrial();
         case ClientCommand.Adopt(var block) -> noteParent(payload(block));
         case ClientCommand.Build _,
             ClientCommand.ReadBlock _,
@@ -149,7 +150,8 @@ public final class BlockBuilder {
         switch (command.pool()) {
           case Pool.Empty _ -> client.build(attributes, top);
           case Pool.Listed(var listed, var timeout) ->
-              ((OpClient) client).buildInTime(attributes, top, listed, timeout);
+              client.buildInTime(attributes, top, listed, timeout);
+          case Pool.Replayed(var block) -> client.buildInTime(attributes, top, client.transactionsOf(block), Pool.LONG_TIMEOUT);
           case Pool.Mempool pool ->
               client.buildInTime(attributes, top, admittedTo(pool, attributes), pool.timeout());
         };

@@ -1,7 +1,9 @@
 package network.superblock.sequencer.building;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
@@ -9,12 +11,14 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.protocol.block.BlockLimits;
+import network.superblock.protocol.block.Footprint;
 import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.CommandResponse.BlockRead;
+import network.superblock.sequencer.domain.client.CommandResponse.Traced;
 import network.superblock.sequencer.domain.opstack.ExecutedTop;
 
 /** Finds the xTs in a block that this process did not build. All calls block on the client. */
@@ -45,6 +49,30 @@ final class BlockReader {
     return new BlockRead(
         BlockBuilder.block(block, isTooLarge(block, shown) ? evidence.withoutTop(block) : shown),
         xts);
+  }
+
+  /** Returns the state that each transaction of a block reads and writes, and names its xT. */
+  CommandResponse trace(L2Block block) {
+    var payload = BlockBuilder.payload(block);
+    var top = topOf(block);
+    var deposits = Deposit.countIn(payload.block().transactions());
+    var all = client.footprints(payload, Set.of(coordinator.mailbox(), coordinator.address()));
+    var named = new ArrayList<Footprint>();
+    for (var i = 0; i < all.size(); i++) {
+      var index = deposits + i;
+      var each = all.get(i);
+      // Skip the coordinator's transaction that closes the mailbox after the last xT.
+      if (top.filter(it -> it.end() == index + 1).isEmpty()) {
+        named.add(
+            new Footprint(
+                each.transaction(),
+                each.sender(),
+                top.flatMap(it -> it.xtAt(index)),
+                each.reads(),
+                each.writes()));
+      }
+    }
+    return new Traced(named);
   }
 
   Optional<ExecutedTop> topOf(L2Block block) {

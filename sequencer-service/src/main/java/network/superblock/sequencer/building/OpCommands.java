@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.BuildResult;
@@ -15,7 +14,6 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.TransactionSender;
-import network.superblock.protocol.block.Footprint;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.sequencer.domain.client.ClientCommand.Around;
@@ -24,7 +22,6 @@ import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.CommandResponse.Built;
 import network.superblock.sequencer.domain.client.CommandResponse.Failed;
-import network.superblock.sequencer.domain.client.CommandResponse.Traced;
 import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
 import network.superblock.sequencer.domain.opstack.ExecutedTop;
 
@@ -46,29 +43,6 @@ final class OpCommands {
     this.coordinator = coordinator;
     this.evidence = new EvidenceReader(client, coordinator.mailbox());
     this.blocks = new BlockReader(client, coordinator);
-  }
-
-  CommandResponse trace(L2Block block) {
-    var payload = BlockBuilder.payload(block);
-    var top = blocks.topOf(block);
-    var deposits = Deposit.countIn(payload.block().transactions());
-    var all = client.footprints(payload, Set.of(coordinator.mailbox(), coordinator.address()));
-    var named = new ArrayList<Footprint>();
-    for (var i = 0; i < all.size(); i++) {
-      var index = deposits + i;
-      var each = all.get(i);
-      // Skip the coordinator's transaction that closes the mailbox after the last xT.
-      if (top.filter(it -> it.end() == index + 1).isEmpty()) {
-        named.add(
-            new Footprint(
-                each.transaction(),
-                each.sender(),
-                top.flatMap(it -> it.xtAt(index)),
-                each.reads(),
-                each.writes()));
-      }
-    }
-    return new Traced(named);
   }
 
   CommandResponse repeat(Repeat command) {

@@ -6,17 +6,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.sequencer.domain.api.RecentHeads;
 import network.superblock.service.lifecycle.UnavailableException;
 
 /**
  * Persists the hashes of the blocks that the sequencer last sent. The first line has its reorg
- * counter, and each further line a block's number and hash. Thread-safe.
+ * counter, and each further line a block's number and hash. A second file has the height of the last candidate block. Thread-safe.
  */
 public final class RecentHeadsFile {
 
   private static final String NAME = "recent-heads";
+  private static final String VOTED = "last-candidate";
 
   private final DataDirectory directory;
   private RecentHeads stored;
@@ -31,7 +32,8 @@ public final class RecentHeadsFile {
     this.directory = directory;
     try {
       Optional<RecentHeads> found = directory.read(NAME).map(RecentHeadsFile::parse);
-      this.stored = found.orElse(RecentHeads.NONE);
+      var heads = found.orElse(RecentHeads.NONE);
+      this.stored = new RecentHeads(heads.rewinds(), heads.hashes(), readVoted());
       if (found.isEmpty()) {
         directory.write(NAME, format(stored));
       }
@@ -46,25 +48,36 @@ public final class RecentHeadsFile {
     }
   }
 
+  /** Reads the last candidate block's height. A damaged file counts as a vote that is still open. */
+  private BlockNumber readVoted() throws IOException {
+    try {
+      return new BlockNumber(Long.parseLong(directory.read(VOTED).orElse("0").strip()));
+    } catch (IllegalArgumentException _) {
+      return new BlockNumber(Long.MAX_VALUE);
+    }
+  }
+
   public synchronized RecentHeads stored() {
     return stored;
   }
 
   /**
-   * Durably stores blocks that are about to be sent.
+   * Durably stores the blocks and candidate blocks among messages that are about to be sent.
    *
-   * @throws UnavailableException if the write fails; the blocks must not be sent then
+   * @throws UnavailableException if the write fails; the messages must not be sent then
    */
-  public synchronized void add(List<L2Block> blocks) {
+  public synchronized void add(List<? extends ProtocolMessage> messages) {
     var next = stored;
-    for (var block : blocks) {
-      next = next.with(block);
-    }
-    if (next.equals(stored)) {
-      return;
+    for (var message : messages) {
+      next = next.with(message);
     }
     try {
-      directory.write(NAME, format(next));
+      if (next.rewinds() != stored.rewinds() || !next.hashes().equals(stored.hashes())) {
+        directory.write(NAME, format(next));
+      }
+      if (!next.voted().equals(stored.voted())) {
+        directory.write(VOTED, next.voted().value() + "\n");
+      }
     } catch (IOException e) {
       throw new UnavailableException("cannot write " + this, e);
     }
@@ -88,7 +101,7 @@ public final class RecentHeadsFile {
       var words = line.split(" ", 2);
       hashes.put(new BlockNumber(Long.parseLong(words[0])), Hash32.fromHex(words[1]));
     }
-    return new RecentHeads(rewinds, hashes);
+    return new RecentHeads(rewinds, hashes, RecentHeads.NONE.voted());
   }
 
   @Override

@@ -87,7 +87,7 @@ public final class Sequencer {
       this.opNode = Optional.of(op);
     } else {
       this.blocks =
-          new StandaloneBlocks(rules, head, timestamp, outstanding, this::send, effects::add);
+          new StandaloneBlocks(rules, head, timestamp, sent, outstanding, this::send, effects::add);
       this.opNode = Optional.empty();
     }
     blocks.outbox().history().load(sent);
@@ -153,7 +153,7 @@ public final class Sequencer {
         isFollowing ? 0 : blocks.outbox().countUnsent(blocks.head()),
         blocks.outbox().countAwaitingVerdict(),
         blocks.outbox().rejection(),
-        opNode.map(OpNodeBlocks::waiting).orElse(List.of()));
+        blocks.waiting());
   }
 
   private void dispatch(SequencerInput input, Instant now) {
@@ -209,7 +209,7 @@ public final class Sequencer {
     }
     opNode.ifPresent(op -> op.raiseEvents(table.state(), event -> table.on(event, now), now));
     if (hasReadHistory && !recovery.awaitsClaim()) {
-      opNode.ifPresent(op -> op.finishRecovery(table.state(), now));
+      blocks.finishRecovery(table.state(), now);
     }
     table.on(new Ticked(), now);
     client.advance(table.state(), now);

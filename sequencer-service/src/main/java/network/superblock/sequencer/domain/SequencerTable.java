@@ -423,12 +423,12 @@ final class SequencerTable {
   }
 
   private SequencerState withdrawForBlock(Voted voted, BlockAttributes block, Instant now) {
-    blocks.start(block, state.withheld(), now);
+    blocks.start(block, now);
     return new BuildingLocked(voting.withdraw(voted, now.plus(RESPONSE_TIMEOUT)));
   }
 
   private SequencerState build(BlockAttributes block, Instant now) {
-    blocks.start(block, state.withheld(), now);
+    blocks.start(block, now);
     return state;
   }
 

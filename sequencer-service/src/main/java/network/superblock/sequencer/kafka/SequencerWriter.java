@@ -113,12 +113,7 @@ public final class SequencerWriter implements AutoCloseable {
 
   private CompletableFuture<?> begin(List<OutgoingMessage> batch) {
     try {
-      recent.add(
-          batch.stream()
-              .map(OutgoingMessage::message)
-              .filter(L2Block.class::isInstance)
-              .map(L2Block.class::cast)
-              .toList());
+      recent.add(batch.stream().map(OutgoingMessage::message).toList());
       return writer.append(heads.signed(batch));
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);

@@ -12,7 +12,11 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -36,6 +40,19 @@ class RecentHeadsFileTest {
     assertThat(stored.rewinds()).isEqualTo(1);
     assertThat(stored.hashes().firstKey()).isEqualTo(new BlockNumber(37));
     assertThat(stored.hashes().lastKey()).isEqualTo(new BlockNumber(90));
+  }
+
+  @Test
+  void theNextProcessKnowsOfAVoteUntilABlockOfItsHeightIsSent(@TempDir Path folder) {
+    var data = new DataDirectory(folder);
+    var file = new RecentHeadsFile(data);
+    var instance = new InstanceId(new Slot(1), new SequenceNumber(0));
+
+    file.add(List.of(block(1, 0), new CandidateBlock(instance, new VoteNumber(1), block(2, 0))));
+    assertThat(new RecentHeadsFile(data).stored().mayReplace(block(1, 0).ref())).isTrue();
+
+    file.add(List.of(block(2, 0)));
+    assertThat(new RecentHeadsFile(data).stored().mayReplace(block(2, 0).ref())).isFalse();
   }
 
   @ParameterizedTest

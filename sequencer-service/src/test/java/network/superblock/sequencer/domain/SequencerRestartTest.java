@@ -57,7 +57,7 @@ class SequencerRestartTest {
     rollup.restart();
     rollup.readTopics();
     rollup.blocksDue(2);
-    assertThat(rollup.client.contentOf(1)).isEqualTo("a");
+    assertThat(rollup.client.contentOf(2)).isEqualTo("a");
     rollup.commit("x");
     assertThat(rollup.client.contentOf(1)).isEqualTo("x");
     assertThat(rollup.client.contentOf(2)).isEqualTo("a");
@@ -130,7 +130,7 @@ class SequencerRestartTest {
     adoptWithoutSending(rollup);
     rollup.restart();
     rollup.readTopics();
-    assertThat(rollup.client.contentOf(1)).isEqualTo("x");
+    assertThat(rollup.client.contentOf(1)).isEqualTo("x a");
     rollup.assertSentUpTo(1);
   }
 

@@ -175,7 +175,8 @@ class SequencerTest {
     rollup.client.offer("x");
     rollup.client.offer("a");
     rollup.start("x");
-    rollup.blocksDue(1);
+    rollup.blockDue();
+    rollup.release();
     assertThat(rollup.client.contentOf(1)).isEqualTo("a");
   }
 
@@ -332,7 +333,7 @@ class SequencerTest {
     assertThat(rollup.blocksSent()).isEmpty();
     rollup.release();
     rollup.assertSentUpTo(3);
-    assertThat(rollup.client.contentOf(1)).isEqualTo("a");
+    assertThat(rollup.client.contentOf(2)).isEqualTo("a");
     assertThat(rollup.lastSent(Vote.class).number()).isEqualTo(new VoteNumber(2));
   }
 

@@ -67,6 +67,11 @@ public final class TestClient {
   /** The contract that a transaction or leg reads and changes; by default one of its own. */
   public final Map<String, String> contracts = new HashMap<>();
 
+  /** These transactions only read their contract. */
+  public final Set<String> readOnly = new HashSet<>();
+
+  public boolean isTracing = true;
+
   /** op-reth proves the first block after a rewind only once it has adopted it. */
   public boolean provesRepeats = true;
 
@@ -118,6 +123,7 @@ public final class TestClient {
       case ClientCommand.Adopt(var block) -> adopt(block);
       case ClientCommand.ReadBlock(var number) -> read(number);
       case ClientCommand.Repeat repeat -> repeat(repeat);
+      case ClientCommand.Trace _ when !isTracing -> new CommandResponse.Failed("no trace");
       case ClientCommand.Trace(var block) -> trace(block);
     };
   }
@@ -134,6 +140,9 @@ public final class TestClient {
     }
     if (build.pool() instanceof Pool.Listed(var listed, _)) {
       listed.forEach(transaction -> parts.add(nameOf(transaction)));
+    }
+    if (build.pool() instanceof Pool.Replayed(var replaced)) {
+      parts.addAll(partsOf(requireNonNull(blocks.get(replaced)).rlp()));
     }
     if (build.pool() instanceof Pool.Mempool(var withheld, _, _)) {
       for (var transaction : mempool) {
@@ -205,7 +214,7 @@ public final class TestClient {
               new Footprint.Key(addressOf(contracts.getOrDefault(part, part)), Optional.empty()));
       footprints.add(
           new Footprint(
-              bytes(part), addressOf(part), Optional.ofNullable(legs.get(part)), state, state));
+              bytes(part), addressOf(part), Optional.ofNullable(legs.get(part)), state, readOnly.contains(part) ? Set.of() : state));
     }
     return new CommandResponse.Traced(footprints);
   }

@@ -685,8 +685,8 @@ public final class TestRollup {
       return;
     }
     sent.add(message);
+    stored = stored.with(message);
     if (message instanceof L2Block block) {
-      stored = stored.with(block);
       store.put(block.hash(), TestSignatures.sign(block));
     }
     if (message instanceof CandidateBlock candidate) {

@@ -3,6 +3,7 @@ package network.superblock.clients.execution;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.ethereum.Address;
@@ -13,6 +14,7 @@ import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.block.Footprint;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.queue.AccountStates;
 import tools.jackson.databind.JsonNode;
@@ -71,6 +73,27 @@ public interface ExecutionClient {
       Duration timeout) {
     return build(attributes, top, admitted);
   }
+
+  /**
+   * Builds a block of the top, followed by the valid ones of the given transactions, in their
+   * order. The timeout applies as in {@link #buildInTime(BlockAttributes, List, Predicate,
+   * Duration)}.
+   */
+  BuildResult buildInTime(
+      BlockAttributes attributes, List<Bytes> top, List<Bytes> pool, Duration timeout);
+
+  /**
+   * Returns the transactions of a block that was canonical until another one replaced it. Returns
+   * none if the client has lost that block.
+   */
+  List<Bytes> transactionsOf(Hash32 replaced);
+
+  /**
+   * Returns the state that each non-deposit transaction of a built block reads and writes.
+   *
+   * @param ignored accounts to omit, besides the L1Block predeploy and the recipients of fees
+   */
+  List<Footprint> footprints(Payload built, Set<Address> ignored);
 
   PayloadStatus execute(Payload payload);
 

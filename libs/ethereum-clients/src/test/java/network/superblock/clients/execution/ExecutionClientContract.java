@@ -17,8 +17,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.BuildResult.Cause;
 import network.superblock.clients.execution.BuildResult.Refused;
@@ -40,6 +42,7 @@ import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.ethereum.trie.ProofResult.Present;
 import network.superblock.ethereum.trie.StateProof;
 import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.block.Footprint;
 import network.superblock.protocol.queue.AccountStates;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -108,6 +111,47 @@ public abstract class ExecutionClientContract {
     assertThat(client.block(header.number())).contains(header);
     assertThat(client.block(header.number().next())).isEmpty();
     assertThat(client.build(attributes, List.of())).isEqualTo(new StaleParent());
+  }
+
+  @Test
+  void tracesWhatEachTransactionReadsAndWrites() {
+    var creation = node.create(ALICE, CONTRACT);
+    adopt(List.of(creation));
+    var receipt = node.ask("eth_getTransactionReceipt", creation.hash().toString());
+    var contract = Address.fromHex(receipt.get("contractAddress").asString());
+    var stranger = Address.fromHex("b7".repeat(20));
+    var transactions =
+        List.of(node.call(ALICE, contract, Bytes.EMPTY).raw(), node.pay(BOB, stranger).raw());
+
+    var footprints = client.footprints(built(client.build(next(), transactions)), Set.of());
+
+    var slot = new Footprint.Key(contract, Optional.of(SLOT));
+    assertThat(footprints).extracting(Footprint::transaction).isEqualTo(transactions);
+    assertThat(footprints.getFirst().reads()).containsOnly(keyOf(ALICE.address()), keyOf(contract), slot);
+    assertThat(footprints.getFirst().writes()).containsOnly(keyOf(ALICE.address()), slot);
+    assertThat(footprints.getLast().reads()).containsOnly(keyOf(BOB.address()), keyOf(stranger));
+    assertThat(footprints.getLast().writes()).isEqualTo(footprints.getLast().reads());
+  }
+
+  private static Footprint.Key keyOf(Address account) {
+    return new Footprint.Key(account, Optional.empty());
+  }
+
+  @Test
+  void repeatsTheTransactionsOfAReplacedBlockInTheirOrder() {
+    var transactions =
+        Stream.of(BOB, CAROL, ALICE).map(it -> node.pay(it, SOMEBODY).raw()).toList();
+    var sibling = built(client.build(next(), List.of()));
+    var replaced = built(client.build(next(), transactions));
+    assertThat(client.adopt(replaced)).isEqualTo(new Valid());
+    assertThat(client.adopt(sibling)).isEqualTo(new Valid());
+
+    var again =
+        built(client.buildInTime(next(), List.of(), client.transactionsOf(replaced.hash()), LIMIT));
+
+    assertThat(again.block().transactions()).isEqualTo(transactions);
+    assertThat(client.adopt(again)).isEqualTo(new Valid());
+    assertThat(client.transactionsOf(ONE)).isEmpty();
   }
 
   @Test

@@ -5,8 +5,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.block.BlockLimits;
+import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
 
 /**
  * The blocks that a sequencer sent most recently. They are persisted before sending, so that
@@ -15,11 +18,12 @@ import network.superblock.protocol.message.L2Block;
  *
  * @param rewinds the highest reorg count that the sequencer has signed
  * @param hashes the block hashes by height, enough to cover all blocks that await a verdict (Q10)
+ * @param voted the height of the last candidate block that was sent; 0 if there is none
  */
-public record RecentHeads(long rewinds, SortedMap<BlockNumber, Hash32> hashes) {
+public record RecentHeads(long rewinds, SortedMap<BlockNumber, Hash32> hashes, BlockNumber voted) {
 
   /** The empty history: the sequencer has sent no block yet, or has lost its data directory. */
-  public static final RecentHeads NONE = new RecentHeads(0, new TreeMap<>());
+  public static final RecentHeads NONE = new RecentHeads(0, new TreeMap<>(), new BlockNumber(0));
 
   public RecentHeads {
     if (rewinds < 0) {
@@ -28,8 +32,28 @@ public record RecentHeads(long rewinds, SortedMap<BlockNumber, Hash32> hashes) {
     hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
   }
 
+  /**
+   * Returns whether the chain that ends with {@code head} may yet be replaced: by a candidate block
+   * whose height no sent block has reached, or by sent blocks that the client has lost.
+   */
+  public boolean mayReplace(BlockRef head) {
+    var sent = hashes.isEmpty() ? new BlockNumber(0) : hashes.lastKey();
+    return voted.compareTo(sent) > 0
+        || sent.compareTo(head.number()) > 0
+        || !hashes.getOrDefault(head.number(), head.hash()).equals(head.hash());
+  }
+
+  /** Records a message before it is sent, if it is a block or a candidate block. */
+  public RecentHeads with(ProtocolMessage message) {
+    return switch (message) {
+      case L2Block block -> withBlock(block);
+      case CandidateBlock candidate -> new RecentHeads(rewinds, hashes, candidate.block().number());
+      default -> this;
+    };
+  }
+
   /** Records a block's hash before it is sent. If it replaces a block, later hashes are dropped. */
-  public RecentHeads with(L2Block block) {
+  private RecentHeads withBlock(L2Block block) {
     var count = block.head().rewinds();
     if (count < rewinds) {
       return this;
@@ -40,6 +64,6 @@ public record RecentHeads(long rewinds, SortedMap<BlockNumber, Hash32> hashes) {
     if (kept.size() > BlockLimits.WINDOW) {
       kept.pollFirstEntry();
     }
-    return new RecentHeads(count, kept);
+    return new RecentHeads(count, kept, voted);
   }
 }

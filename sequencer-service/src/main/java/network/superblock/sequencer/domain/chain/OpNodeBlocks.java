@@ -1,13 +1,11 @@
 package network.superblock.sequencer.domain.chain;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.protocol.block.BlockAttributes;
-import network.superblock.protocol.block.WaitingTransaction;
 import network.superblock.sequencer.domain.api.SequencerEffect.WriteNote;
 import network.superblock.sequencer.domain.api.SequencerEvent;
 import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
@@ -47,12 +45,6 @@ public interface OpNodeBlocks {
   /** Records that another process has claimed the sequencer role, and so may have voted. */
   void noteClaimOfAnother();
 
-  /**
-   * Resumes block production once this process knows which committed xTs it must include. Call it
-   * only after all votes of other processes have been read.
-   */
-  void finishRecovery(SequencerState state, Instant now);
-
   /** Returns any new change to the on-disk marker that says whether a vote may be pending. */
   Optional<WriteNote> noteToWrite(SequencerState state);
 
@@ -66,7 +58,4 @@ public interface OpNodeBlocks {
 
   /** Describes for operators what the next block is waiting for, if it waits for the network. */
   Optional<String> whyHeld(SequencerState state, Instant now);
-
-  /** Lists the users' transactions that stay out of blocks while a vote is in doubt. */
-  List<WaitingTransaction> waiting();
 }

@@ -3,12 +3,11 @@ package network.superblock.sequencer.domain.chain;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.stream.Stream;
-import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.block.WaitingTransaction;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
@@ -93,8 +92,20 @@ public interface RollupBlocks {
    */
   default void broken(List<XtId> xts) {}
 
-  /** Marks the next block as due. The {@code withheld} transactions must stay out of it. */
-  void start(BlockAttributes block, SortedSet<Bytes> withheld, Instant now);
+  /**
+   * Resumes normal block production once this process knows which committed xTs it must include.
+   * Call it only after all votes of other processes have been read.
+   */
+  void finishRecovery(SequencerState state, Instant now);
+
+  /** Lists the users' transactions that stay out of blocks while a vote is in doubt. */
+  List<WaitingTransaction> waiting();
+
+  /** Marks the next block as due, which closes it to further bundles. */
+  default void start(BlockAttributes block, Instant now) {
+    next().markDue(block, now);
+    next().close();
+  }
 
   /** Advances block production as far as state and time allow, and sends the finished blocks. */
   void advance(SequencerState state, Instant now);

@@ -7,6 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.message.L2Block;
@@ -45,8 +46,12 @@ public sealed interface ClientCommand {
     record Empty() implements Pool {}
 
     /**
-     * Fill the block with this list's valid transactions instead of the mempool. OP rollups only.
+     * Fill the block with the valid transactions of a block that the client has replaced, in their
+     * order. Standalone rollups only.
      */
+    record Replayed(Hash32 block) implements Pool {}
+
+    /** Fill the block with this list's valid transactions instead of the mempool. */
     record Listed(List<Bytes> transactions, Duration timeout) implements Pool {
       public Listed {
         transactions = List.copyOf(transactions);
@@ -124,6 +129,6 @@ public sealed interface ClientCommand {
     record After(L2Block block) implements Around {}
   }
 
-  /** Trace the state accesses of each transaction in a block on op-node's head. Returns Traced. */
+  /** Trace the state accesses of each transaction in a block. Returns Traced. */
   record Trace(L2Block block) implements ClientCommand {}
 }

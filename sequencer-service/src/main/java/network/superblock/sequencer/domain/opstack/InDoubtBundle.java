@@ -1,19 +1,16 @@
 package network.superblock.sequencer.domain.opstack;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
-import java.util.TreeSet;
-import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.Footprint;
 import network.superblock.protocol.block.WaitingTransaction;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.sequencer.domain.api.SequencerRules;
+import network.superblock.sequencer.domain.chain.DeferredTransactions;
+import network.superblock.sequencer.domain.chain.DependencyGraph;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Around;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
@@ -31,12 +28,6 @@ import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
  * bundle after the remaining transactions.
  */
 final class InDoubtBundle {
-
-  /** Caps the memory for tracking mempool transactions that conflict with the in-doubt bundle. */
-  private static final int WAITING_BYTES = 2 << 20;
-
-  /** The sequencer's status lists at most this many transactions deferred for a bundle in doubt. */
-  private static final int SHOWN = 100;
 
   private sealed interface Step {}
 
@@ -67,8 +58,7 @@ final class InDoubtBundle {
   private final L2Block candidate;
   private final List<XtId> xts;
   private Optional<List<Footprint>> footprints = Optional.empty();
-  private final SequencedMap<Bytes, Address> waiting = new LinkedHashMap<>();
-  private long waitingBytes;
+  private final DeferredTransactions deferred = new DeferredTransactions();
   private Step step = new Filling();
 
   /**
@@ -103,10 +93,7 @@ final class InDoubtBundle {
   }
 
   List<WaitingTransaction> waiting() {
-    return waiting.entrySet().stream()
-        .limit(SHOWN)
-        .map(it -> new WaitingTransaction(Keccak256.hash(it.getKey()), it.getValue()))
-        .toList();
+    return deferred.list();
   }
 
   /** Restarts building and testing against the in-doubt bundle, for a new block. */
@@ -152,7 +139,7 @@ final class InDoubtBundle {
       return Optional.of(new Trace(candidate));
     }
     return switch (step) {
-      case Filling _ -> Optional.of(with(block, withoutWaiting(block.pool())));
+      case Filling _ -> Optional.of(with(block, deferred.excludeFrom(block.pool())));
       case Tracing(var built) -> Optional.of(new Trace(built));
       case Filtering(var independent) -> {
         var timeout = block.pool() instanceof Pool.Mempool pool ? pool.timeout() : Pool.TIMEOUT;
@@ -163,19 +150,6 @@ final class InDoubtBundle {
       case Comparing(_, var empty) -> Optional.of(repeatAfter(block, empty));
       case Done _ -> Optional.empty();
     };
-  }
-
-  /**
-   * Excludes mempool transactions that are known to conflict with the in-doubt bundle. They pay no
-   * fee while deferred, so they must not use up block capacity.
-   */
-  private Pool withoutWaiting(Pool pool) {
-    if (!(pool instanceof Pool.Mempool(var legs, var timeout, var isLowGas))) {
-      return pool;
-    }
-    var withheld = new TreeSet<>(legs);
-    withheld.addAll(waiting.keySet());
-    return new Pool.Mempool(withheld, timeout, isLowGas);
   }
 
   private static Build with(Build block, Pool pool) {
@@ -226,20 +200,7 @@ final class InDoubtBundle {
   private Step filter(L2Block built, List<Footprint> all) {
     var pool = all.stream().filter(it -> it.xt().isEmpty()).toList();
     var dependents = DependencyGraph.dependents(footprints.orElseThrow(), pool);
-    if (dependents.isEmpty()) {
-      return new Speculating(built);
-    }
-    dependents.forEach((transaction, account) -> {
-      if (waitingBytes + transaction.size() <= WAITING_BYTES
-          && waiting.putIfAbsent(transaction, account) == null) {
-        waitingBytes += transaction.size();
-      }
-    });
-    return new Filtering(
-        pool.stream()
-            .map(Footprint::transaction)
-            .filter(it -> !dependents.containsKey(it))
-            .toList());
+    return dependents.isEmpty() ? new Speculating(built) : new Filtering(deferred.defer(pool, dependents));
   }
 
   private Step giveUp(L2Block full) {

@@ -10,11 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.ethereum.BlockNumber;
-import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.BlockAttributes;
@@ -519,12 +517,6 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   @Override
   public boolean acceptsLateCommit(Decided commit) {
     return commit.decision().isCommit() && hasVotedOnHead;
-  }
-
-  @Override
-  public void start(BlockAttributes block, SortedSet<Bytes> withheld, Instant now) {
-    next.markDue(block, now);
-    next.close();
   }
 
   @Override

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.block.Footprint;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.domain.api.SequencerEffect;
@@ -20,6 +22,7 @@ import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Adopt;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
+import network.superblock.sequencer.domain.client.ClientCommand.Trace;
 import network.superblock.sequencer.domain.client.CommandResponse.Built;
 import network.superblock.sequencer.domain.voting.VotingTime;
 
@@ -37,6 +40,9 @@ final class BlockProduction {
   /** The client is building the block, so the draft is final. */
   private record Building(Build build, Instant since) implements Stage {}
 
+  /** The client is tracing the block, to find the transactions that conflict with the bundle. */
+  private record Tracing(Build build, L2Block block, UndecidedBundle bundle, Instant since) implements Stage {}
+
   /** The execution client has built the block, which becomes the head at its scheduled time. */
   private record Executed(L2Block block) implements Stage {}
 
@@ -44,6 +50,12 @@ final class BlockProduction {
   private final NextBlock next;
   private final Consumer<SequencerEffect> effects;
   private Stage stage = new NotStarted();
+
+  /** The rule by which the block is being built, once it has started. */
+  private MempoolRule rule = new MempoolRule.Open();
+
+  /** Whether the block is being built as a fallback, which satisfies every rule. */
+  private boolean hasFallenBack;
 
   /**
    * Whether the last block was built without mempool transactions because of a timeout. The next
@@ -60,6 +72,7 @@ final class BlockProduction {
   /** Moves to the client's new head, and discards the block that was being made. */
   void moveTo(BlockRef head, Instant timestamp) {
     next.moveTo(head, timestamp);
+    hasFallenBack = false;
     stage = new NotStarted();
   }
 
@@ -69,16 +82,32 @@ final class BlockProduction {
   }
 
   /**
-   * Starts building the next block, which closes it to further bundles. Before the block is due,
-   * call this only if no vote is pending.
+   * Builds the next block by this rule, once it is closed to further bundles. A change of the rule
+   * restarts the build.
+   *
+   * @param legs the transactions of undecided xTs, which the block must not take from the mempool
    */
-  void startBuilding(SortedSet<Bytes> withheld, Instant now) {
-    var planned = next.open();
-    if (planned.isEmpty()) {
+  void follow(MempoolRule wanted, SortedSet<Bytes> legs, Instant now) {
+    var isCurrent = !(stage instanceof NotStarted) && (hasFallenBack || wanted.equals(rule));
+    if (isCurrent || next.attributes().isEmpty() || next.open().isPresent()) {
       return;
     }
-    next.close();
-    stage = new Building(new Build(planned.get(), next.draft(), new Pool.Mempool(withheld)), now);
+    rule = wanted;
+    var pool =
+        switch (wanted) {
+          case MempoolRule.Open _ -> new Pool.Mempool(legs);
+          case MempoolRule.Closed _ -> new Pool.Listed(List.of());
+          case MempoolRule.Guarded(var bundle) -> bundle.mempoolWithout(legs);
+          case MempoolRule.Replay(var block, _) -> new Pool.Replayed(block);
+        };
+    stage = new Building(new Build(attributes(), next.draft(), pool), now);
+  }
+
+  private BlockAttributes attributes() {
+    var planned = next.attributes().orElseThrow();
+    return rule instanceof MempoolRule.Replay(_, var timestamp) && timestamp.isAfter(next.timestamp())
+        ? BlockAttributes.after(planned.parent(), timestamp, planned.feeRecipient())
+        : planned;
   }
 
   /** Returns whether the block with this number is due. */
@@ -92,6 +121,7 @@ final class BlockProduction {
   Optional<ClientCommand> command(boolean mayAdopt) {
     return switch (stage) {
       case Building building -> Optional.of(building.build());
+      case Tracing tracing -> Optional.of(new Trace(tracing.block()));
       case Executed executed when mayAdopt && next.dueSince().isPresent() ->
           Optional.of(new Adopt(executed.block()));
       case NotStarted _, Executed _ -> Optional.empty();
@@ -103,11 +133,15 @@ final class BlockProduction {
   }
 
   private Optional<Instant> poolDeadline() {
-    return stage instanceof Building(var build, _)
-            && build.pool() instanceof Pool.Mempool
-            && !hadMempoolTimeout
+    return isReadingMempool() && !hadMempoolTimeout
         ? next.dueSince().map(since -> since.plus(Pool.TIMEOUT))
         : Optional.empty();
+  }
+
+  private boolean isReadingMempool() {
+    return (stage instanceof Building || stage instanceof Tracing)
+        && (rule instanceof MempoolRule.Open || rule instanceof MempoolRule.Guarded)
+        && !hasFallenBack;
   }
 
   /** Drops the block's mempool section if building it has timed out. */
@@ -128,34 +162,65 @@ final class BlockProduction {
     if (!(stage instanceof Building(var build, var since))) {
       return;
     }
+    if (!built.results().stream().allMatch(SimulationResult.Succeeded.class::isInstance)) {
+      fallBack("a committed xT failed in it");
+      return;
+    }
+    var block = rules.block(built.block(), build.top());
+    if (rule instanceof MempoolRule.Guarded(var bundle) && build.pool() instanceof Pool.Mempool) {
+      stage = new Tracing(build, block, bundle, since);
+    } else {
+      finish(block, since, now);
+    }
+  }
+
+  /** Builds the traced block again without the transactions that conflict with the bundle. */
+  void traced(List<Footprint> transactions, Instant now) {
+    if (!(stage instanceof Tracing(var build, var block, var bundle, var since))) {
+      return;
+    }
+    var independent = bundle.independent(transactions);
+    if (independent.size() == transactions.size()) {
+      finish(block, since, now);
+    } else {
+      var pool = new Pool.Listed(independent);
+      stage = new Building(new Build(build.attributes(), build.top(), pool), since);
+    }
+  }
+
+  private void finish(L2Block block, Instant since, Instant now) {
     if (rules.buildsAhead()) {
       // Start the next build early, by twice the time that this build took. Cap that lead so that
       // the build never starts while bundles can still be voted on.
       var twice = Duration.between(since, now).multipliedBy(2);
       next.noteHeadStart(Collections.min(List.of(twice, VotingTime.MARGIN)));
     }
-    if (build.pool() instanceof Pool.Mempool) {
+    if (isReadingMempool()) {
       hadMempoolTimeout = false;
     }
-    if (built.results().stream().allMatch(SimulationResult.Succeeded.class::isInstance)) {
-      stage = new Executed(rules.block(built.block(), build.top()));
-    } else {
-      fallBack("a committed xT failed in it");
-    }
+    stage = new Executed(block);
   }
 
   /**
    * Restarts the build as an empty block, with neither mempool transactions nor xTs. Any committed
-   * xTs that this removes enter the chain through their candidate block instead.
+   * xTs that this removes enter the chain through their candidate block instead. A replay is retried,
+   * because users have already seen its transactions.
    */
   void fallBack(String reason) {
-    if (!(stage instanceof Building(var build, var since))) {
+    var since =
+        switch (stage) {
+          case Building building -> Optional.of(building.since());
+          case Tracing tracing -> Optional.of(tracing.since());
+          case NotStarted _, Executed _ -> Optional.<Instant>empty();
+        };
+    if (since.isEmpty() || rule instanceof MempoolRule.Replay) {
       return;
     }
-    if (build.pool() instanceof Pool.Mempool) {
-      effects.accept(new SequencerEffect.FellBack(build.attributes().number(), reason));
+    if (isReadingMempool()) {
+      effects.accept(new SequencerEffect.FellBack(attributes().number(), reason));
     }
+    hasFallenBack = true;
     next.clearDraft();
-    stage = new Building(new Build(build.attributes(), List.of(), new Pool.Empty()), since);
+    stage = new Building(new Build(attributes(), List.of(), new Pool.Empty()), since.get());
   }
 }

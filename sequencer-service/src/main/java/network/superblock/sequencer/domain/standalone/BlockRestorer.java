@@ -40,6 +40,11 @@ final class BlockRestorer {
     return unchecked.isEmpty() && path.isEmpty();
   }
 
+  /** Returns whether the client's head is about to be replaced. */
+  boolean isImporting() {
+    return !path.isEmpty();
+  }
+
   /** Starts checking whether the block is in the execution client's canonical chain. */
   void verify(BlockRef block) {
     clear();

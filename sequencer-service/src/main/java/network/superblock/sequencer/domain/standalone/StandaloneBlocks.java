@@ -5,19 +5,18 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.ethereum.BlockNumber;
-import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.block.WaitingTransaction;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.sequencer.domain.api.RecentHeads;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerEffect;
 import network.superblock.sequencer.domain.api.SequencerRules;
@@ -34,6 +33,7 @@ import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Adopt;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
 import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
+import network.superblock.sequencer.domain.client.ClientCommand.Trace;
 import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.CommandResponse.BlockRead;
 import network.superblock.sequencer.domain.client.CommandResponse.Built;
@@ -44,6 +44,7 @@ import network.superblock.sequencer.domain.client.CommandResponse.ParentMissing;
 import network.superblock.sequencer.domain.client.CommandResponse.TopRefused;
 import network.superblock.sequencer.domain.client.CommandResponse.Traced;
 import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
+import network.superblock.sequencer.domain.voting.BundleParticipation.PendingCancellation;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Voted;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 
@@ -61,6 +62,12 @@ public final class StandaloneBlocks implements RollupBlocks {
    * restart. The depth is capped because the evidence may come only from untrusted Kafka brokers.
    */
   private static final int MAX_INHERITED_REPLACED = 256;
+
+  /**
+   * How long before a due block stops waiting for the response to a vote withdrawal it is built
+   * again without mempool transactions, so that it is ready if no response arrives.
+   */
+  private static final Duration REBUILD_LEAD = Duration.ofMillis(100);
 
   private enum Phase {
     /**
@@ -92,7 +99,17 @@ public final class StandaloneBlocks implements RollupBlocks {
   private final BlockOutbox outbox;
   private final ForeignHeadCheck foreign;
 
+  private final ReplacedBlocks replaced = new ReplacedBlocks();
+
   private Phase phase = Phase.UNJOINED;
+  private Optional<CandidateBlock> lastVote = Optional.empty();
+  private Optional<UndecidedBundle> undecided = Optional.empty();
+
+  /** When the withdrawn vote's bundle starts to count as undecided, if that is still ahead. */
+  private Optional<Instant> undecidedFrom = Optional.empty();
+
+  /** Whether recovery has yet to show that the client's chain will not be replaced. */
+  private boolean isUnverified;
 
   /** The highest block that may have been sent to the block store. No later block was sent. */
   private BlockNumber floor;
@@ -101,6 +118,7 @@ public final class StandaloneBlocks implements RollupBlocks {
       SequencerRules rules,
       BlockRef head,
       Instant timestamp,
+      RecentHeads stored,
       OutstandingXts outstanding,
       Consumer<ProtocolMessage> topics,
       Consumer<SequencerEffect> effects) {
@@ -113,6 +131,7 @@ public final class StandaloneBlocks implements RollupBlocks {
     this.outbox = new BlockOutbox(head);
     this.foreign = new ForeignHeadCheck(rules, topics, alerts);
     this.floor = head.number();
+    this.isUnverified = stored.mayReplace(head);
   }
 
   @Override
@@ -137,7 +156,7 @@ public final class StandaloneBlocks implements RollupBlocks {
 
   @Override
   public boolean canVote() {
-    return restoration.isIdle() && outbox.sent().equals(head()) && missing().isEmpty();
+    return restoration.isIdle() && outbox.sent().equals(head()) && missing().isEmpty() && replaced.after(head()).isEmpty();
   }
 
   /**
@@ -156,6 +175,7 @@ public final class StandaloneBlocks implements RollupBlocks {
 
   @Override
   public void votedWith(CandidateBlock candidate) {
+    lastVote = Optional.of(candidate);
     known.add(candidate.block());
     outbox.history().votedWith(candidate.block());
   }
@@ -219,13 +239,17 @@ public final class StandaloneBlocks implements RollupBlocks {
 
   @Override
   public boolean maySend(SequencerState state) {
-    return phase == Phase.JOINED && RollupBlocks.super.maySend(state);
+    return phase == Phase.JOINED && replacement().isEmpty() && RollupBlocks.super.maySend(state);
   }
 
   @Override
-  public void start(BlockAttributes block, SortedSet<Bytes> withheld, Instant now) {
-    next.markDue(block, now);
-    production.startBuilding(withheld, now);
+  public void finishRecovery(SequencerState state, Instant now) {
+    isUnverified &= !restoration.isIdle();
+  }
+
+  @Override
+  public List<WaitingTransaction> waiting() {
+    return undecided.map(UndecidedBundle::waiting).orElse(List.of());
   }
 
   @Override
@@ -233,7 +257,7 @@ public final class StandaloneBlocks implements RollupBlocks {
     // Q6: do not start the next block early while a vote is pending, because the block must include
     // the bundle if it commits.
     if (production.mayBuildAhead(now) && !(state instanceof BuildingLocked(Voted _))) {
-      production.startBuilding(state.withheld(), now);
+      next.close();
     }
     production.expire(now);
     foreign.proven(known, floor, outbox.history().rewinds(), now).ifPresent(this::restore);
@@ -242,9 +266,44 @@ public final class StandaloneBlocks implements RollupBlocks {
     if (maySend(state)) {
       send();
     }
+    replaced.forgetUpTo(outbox.sent());
+    trackUndecided(state, now);
+    production.follow(mempoolRule(), state.withheld(), now);
     restoration
         .request(now)
         .ifPresent(block -> topics.accept(new BlockRequest(rules.chain(), block)));
+  }
+
+  /** Tracks the bundle of a withdrawn vote, for as long as its commit could replace blocks. */
+  private void trackUndecided(SequencerState state, Instant now) {
+    undecidedFrom =
+        state instanceof BuildingLocked(Withdrawn vote)
+            ? Optional.of(vote.until().minus(REBUILD_LEAD)).filter(now::isBefore)
+            : Optional.empty();
+    if (!(state instanceof BuildingLocked(PendingCancellation vote)) || undecidedFrom.isPresent()) {
+      undecided = Optional.empty();
+      return;
+    }
+    undecided =
+        lastVote
+            .filter(last -> last.instance().equals(vote.instance()))
+            .map(CandidateBlock::block)
+            .filter(block -> block.number().compareTo(outbox.sent().number()) > 0)
+            .map(block ->
+                undecided
+                    .filter(bundle -> bundle.isOf(block))
+                    .orElseGet(() -> new UndecidedBundle(block, vote.xt())));
+  }
+
+  private MempoolRule mempoolRule() {
+    var replay = replaced.after(head());
+    if (replay.isPresent()) {
+      return replay.get();
+    }
+    if (isUnverified || restoration.isImporting() || replacement().isPresent()) {
+      return new MempoolRule.Closed();
+    }
+    return undecided.map(it -> it.ruleAfter(head())).orElseGet(MempoolRule.Open::new);
   }
 
   /**
@@ -268,11 +327,21 @@ public final class StandaloneBlocks implements RollupBlocks {
    * canonical block already contains its xTs.
    */
   private void include() {
-    if (phase == Phase.JOINED && restoration.isIdle()) {
-      missing()
-          .filter(owed -> production.isDue(owed.candidate().number()) && replacesNoSentBlock(owed))
+    if (restoration.isIdle() && unread().isEmpty()) {
+      replacement()
+          .filter(owed -> production.isDue(owed.candidate().number()))
           .ifPresent(owed -> restoration.adopt(owed.candidate()));
     }
+  }
+
+  /** Returns the committed bundle whose candidate block must follow the last sent block. */
+  private Optional<Outstanding> replacement() {
+    return missing().filter(owed -> phase == Phase.JOINED && replacesNoSentBlock(owed));
+  }
+
+  /** Returns the next withheld block to read before a candidate block replaces it. */
+  private Optional<BlockNumber> unread() {
+    return replacement().flatMap(owed -> replaced.unread(owed.candidate(), head()));
   }
 
   private boolean replacesNoSentBlock(Outstanding owed) {
@@ -319,7 +388,9 @@ public final class StandaloneBlocks implements RollupBlocks {
     var mayAdopt = !(state instanceof BuildingLocked(Withdrawn vote) && now.isBefore(vote.until()));
     return restoration
         .command()
+        .or(() -> undecided.flatMap(it -> it.command(head(), rules.buildsAhead())))
         .or(() -> production.command(mayAdopt))
+        .or(() -> unread().filter(_ -> restoration.isIdle()).map(ReadBlock::new))
         .or(() ->
             maySend(state) && restoration.isIdle()
                 ? outbox.next(head()).map(ReadBlock::new)
@@ -333,7 +404,7 @@ public final class StandaloneBlocks implements RollupBlocks {
 
   @Override
   public Stream<Instant> wakeTimes() {
-    return Stream.of(restoration.wakeAt().stream(), production.wakeTimes(), foreign.wakeTimes())
+    return Stream.of(restoration.wakeAt().stream(), production.wakeTimes(), foreign.wakeTimes(), undecidedFrom.stream())
         .flatMap(alarms -> alarms);
   }
 
@@ -362,15 +433,28 @@ public final class StandaloneBlocks implements RollupBlocks {
         restoreOrVerify(restoration.checking().orElse(outbox.sent()));
         yield Optional.empty();
       }
+      case Traced(var transactions) -> {
+        tracedBundle(command)
+            .ifPresentOrElse(
+                bundle -> bundle.traced(transactions), () -> production.traced(transactions, now));
+        yield Optional.empty();
+      }
       case Failed a -> {
-        if (command instanceof Build) {
+        if (tracedBundle(command).isPresent()) {
+          undecided.orElseThrow().traceFailed(head());
+        } else if (command instanceof Build || command instanceof Trace) {
           production.fallBack(a.detail());
         }
         yield Optional.of(a.detail());
       }
-      case ParentMissing _, Unrepeatable _, Traced _, CommandResponse.TooSlow _ ->
+      case ParentMissing _, Unrepeatable _, CommandResponse.TooSlow _ ->
           throw new IllegalArgumentException(response + " to " + command);
     };
+  }
+
+  /** Returns the undecided bundle if the command traces its candidate block. */
+  private Optional<UndecidedBundle> tracedBundle(ClientCommand command) {
+    return undecided.filter(it -> command instanceof Trace(var block) && it.isOf(block));
   }
 
   private Optional<String> adopted(L2Block block, HeadIs response) {
@@ -403,6 +487,7 @@ public final class StandaloneBlocks implements RollupBlocks {
   private void moveTo(BlockRef head, Instant timestamp) {
     production.moveTo(head, timestamp);
     floor = head.number();
+    isUnverified |= isJoined();
     outbox.forgetUnsent();
     if (isJoined() && restoration.isIdle()) {
       restoration.verify(outbox.sent());
@@ -412,7 +497,9 @@ public final class StandaloneBlocks implements RollupBlocks {
   private void read(BlockRead response) {
     var block = response.block();
     var checked = restoration.checking();
-    if (checked.isEmpty()) {
+    if (checked.isEmpty() && unread().equals(Optional.of(block.ref().number()))) {
+      readWithheld(replacement().orElseThrow(), response);
+    } else if (checked.isEmpty()) {
       outbox.fill(rules.blockWith(block, response.xts()));
       lowerFloorIfLost(block.ref());
     } else if (checked.get().equals(block.ref())) {
@@ -424,6 +511,21 @@ public final class StandaloneBlocks implements RollupBlocks {
       }
     } else {
       restoreOrVerify(checked.get());
+    }
+  }
+
+  /**
+   * Lists a withheld block for replay, unless it already contains the committed xTs. An earlier
+   * process may have adopted such a block without sending it, and it then needs no replacement.
+   */
+  private void readWithheld(Outstanding owed, BlockRead response) {
+    var block = response.block();
+    if (block.ref().number().equals(owed.candidate().number())
+        && response.xts().contains(owed.xts().getLast())
+        && !block.evidence().lacksProofs()) {
+      outbox.fill(rules.blockWith(block, response.xts()));
+    } else {
+      replaced.read(owed.candidate(), block);
     }
   }
 

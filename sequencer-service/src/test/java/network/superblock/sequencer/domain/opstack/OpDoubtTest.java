@@ -15,6 +15,7 @@ import network.superblock.sequencer.domain.TestClient;
 import network.superblock.sequencer.domain.TestRollup;
 import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerInput;
+import network.superblock.sequencer.domain.chain.DependencyGraph;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import org.junit.jupiter.api.Test;
 

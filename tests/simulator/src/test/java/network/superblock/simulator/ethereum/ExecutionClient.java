@@ -313,6 +313,9 @@ public final class ExecutionClient {
     if (pool instanceof Pool.Mempool(var withheld, _, _)) {
       fill(execution, withheld);
     }
+    if (pool instanceof Pool.Replayed(var replaced)) {
+      blocks.of(replaced).transactions().forEach(raw -> takes(execution, raw));
+    }
     if (pool instanceof Pool.Listed(var listed, _)) {
       listed.forEach(raw -> takes(execution, raw));
     }

@@ -33,6 +33,7 @@ public final class Invariants {
   private final OneDecision decisions = new OneDecision();
   private final OneHead heads = new OneHead();
   private final Blocks blocks;
+  private final KeptTransactions kept;
   private final SentBlocks sentBlocks;
   private final ConsistentCut cut;
   private final SuperblockChain superblocks;
@@ -46,6 +47,7 @@ public final class Invariants {
   public Invariants(
       Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis, int maxMissedSeals) {
     this.blocks = blocks;
+    this.kept = new KeptTransactions(opNodes.keySet());
     this.sentBlocks = new SentBlocks();
     this.superblocks = new SuperblockChain(genesis);
     this.cut = new ConsistentCut(blocks, opNodes.keySet());
@@ -68,7 +70,8 @@ public final class Invariants {
                 cut,
                 superblocks,
                 sentBlocks,
-                blocksOnTime));
+ kept,
+ blocksOnTime));
     topics.slot().watch(this::appended);
     for (var partition : topics.votes().all()) {
       partition.watch(signed -> all.forEach(each -> each.voted(signed)));
@@ -119,6 +122,7 @@ public final class Invariants {
   /** A client has lost these blocks by itself. */
   public void lost(List<Hash32> hashes) {
     sentBlocks.lost(hashes);
+    hashes.forEach(hash -> kept.excuse(blocks.of(hash).chain()));
   }
 
   /** A fault of the rollup's own may delay its blocks until then. */
@@ -135,6 +139,7 @@ public final class Invariants {
   public void distrust(ChainId chain) {
     sentBlocks.distrust(chain);
     heads.distrust(chain);
+    kept.excuse(chain);
   }
 
   /** The rollup never comes back, so it never delivers what it owes. */

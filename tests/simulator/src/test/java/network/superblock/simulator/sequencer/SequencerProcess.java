@@ -230,9 +230,7 @@ public final class SequencerProcess {
               command,
               response -> on(new SequencerInput.ClientResponded(number, response)));
       case SequencerEffect.Send(var term, var message) -> {
-        if (message instanceof L2Block block) {
-          file.updateAndGet(stored -> stored.with(block));
-        }
+        file.updateAndGet(stored -> stored.with(message));
         speech.instead(message).forEach(said -> send(term, said));
       }
       case SequencerEffect.Claim(var topic, var claim) ->

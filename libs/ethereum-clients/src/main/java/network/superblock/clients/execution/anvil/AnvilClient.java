@@ -1,12 +1,14 @@
 package network.superblock.clients.execution.anvil;
 
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,6 +31,7 @@ import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.execution.rpc.StateAccesses;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -46,6 +49,7 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.jsonrpc.JsonRpcClient.Call;
 import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.block.Footprint;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.queue.AccountStates;
 import tools.jackson.databind.JsonNode;
@@ -80,6 +84,9 @@ public final class AnvilClient implements ExecutionClient {
   private final AnvilFilters filters;
   private final AnvilReads reads;
   private final AnvilTraces traces;
+
+  /** The transactions of the blocks that were rolled back, which anvil forgets. */
+  private final Map<Hash32, List<Bytes>> replacedBlocks = new HashMap<>();
 
   /** Present while anvil's newest block may be a speculative block that must be rolled back. */
   private Optional<TrialBlock> trial = Optional.empty();
@@ -186,21 +193,32 @@ public final class AnvilClient implements ExecutionClient {
 
   @Override
   public BuildResult build(BlockAttributes attributes, List<Bytes> transactions) {
-    return build(attributes, transactions, List.of());
+    return build(attributes, transactions, List.of(), List.of());
   }
 
   @Override
   public synchronized BuildResult build(
       BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {
-    return build(attributes, top, MempoolSection.of(mempool.transactions(), top, admitted).raw());
+    var pool = MempoolSection.of(mempool.transactions(), top, admitted).raw();
+    return build(attributes, top, List.of(), pool);
+  }
+
+  @Override
+  public BuildResult buildInTime(
+      BlockAttributes attributes, List<Bytes> top, List<Bytes> pool, Duration timeout) {
+    return build(attributes, top, pool, List.of());
+  }
+
+  @Override
+  public synchronized List<Bytes> transactionsOf(Hash32 replaced) {
+    return replacedBlocks.getOrDefault(replaced, List.of());
   }
 
   /**
-   * Has anvil mine a block: first the required transactions (the top), then the given mempool
-   * transactions that are valid.
+   * Has anvil mine a block: first the required transactions (the top), then the valid ones of {@code listed} in their order, and of {@code pool} in any order.
    */
   private synchronized BuildResult build(
-      BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
+      BlockAttributes attributes, List<Bytes> top, List<Bytes> listed, List<Bytes> pool) {
     var parent = head();
     if (!parent.ref().equals(attributes.parent())) {
       return new StaleParent();
@@ -218,8 +236,9 @@ public final class AnvilClient implements ExecutionClient {
             parent.gasLimit(),
             blockStart(parent, attributes).baseFee().amount());
     trial = Optional.of(new TrialBlock(parent, Optional.empty()));
-    var refusals = mine(environment, top, pool);
-    var payload = rpc.newest(Stream.concat(top.stream(), pool.stream()).toList());
+    var ordered = Stream.concat(top.stream(), listed.stream()).toList();
+    var refusals = mine(environment, ordered, pool);
+    var payload = rpc.newest(Stream.concat(ordered.stream(), pool.stream()).toList());
     var mined = payload.block().transactions();
     for (var i = 0; i < top.size(); i++) {
       if (i == mined.size() || !mined.get(i).equals(top.get(i))) {
@@ -299,6 +318,17 @@ public final class AnvilClient implements ExecutionClient {
   @Override
   public synchronized List<CallSummary> trace(Payload built) {
     return at(built, traces::summaries);
+  }
+
+  @Override
+  public synchronized List<Footprint> footprints(Payload built, Set<Address> ignored) {
+    return at(
+        built,
+        hash ->
+            StateAccesses.footprints(
+                built.block(),
+                ignored,
+                options -> rpc.traceBlock("debug_traceBlockByHash", hash.toString(), options)));
   }
 
   @Override
@@ -396,6 +426,7 @@ public final class AnvilClient implements ExecutionClient {
     filters.rewindTo(number);
     for (var old : replaced) {
       old.block().transactions().forEach(mempool::add);
+      replacedBlocks.put(old.hash(), old.block().transactions());
     }
     return replaced;
   }

@@ -1,7 +1,9 @@
 package network.superblock.clients.execution.geth;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import network.superblock.clients.execution.AccountProof;
 import network.superblock.clients.execution.BuildResult;
@@ -26,6 +28,7 @@ import network.superblock.clients.execution.engine.PayloadStatusV1;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.execution.rpc.StateAccesses;
 import network.superblock.clients.execution.rpc.Tracers;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
@@ -38,6 +41,7 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.block.Footprint;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -107,16 +111,23 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public Optional<Payload> payload(BlockNumber number) {
-    return rpc.header(number).map(header -> new Payload(body(header), requests(header)));
+    return rpc.header(number).map(header -> new Payload(body(header.hash()), requests(header)));
+  }
+
+  @Override
+  public List<Bytes> transactionsOf(Hash32 replaced) {
+    return rpc.call("eth_getBlockTransactionCountByHash", replaced.toString()).isNull()
+        ? List.of()
+        : body(replaced).transactions();
   }
 
   /** Fetches a block as RLP. One call per transaction could exceed geth's batch limit of 1,000. */
-  private EthereumBlock body(BlockHeader header) {
+  private EthereumBlock body(Hash32 block) {
     try {
       return EthereumBlock.decode(
-          Hex.bytes(rpc.call("debug_getRawBlock", header.hash().toString())));
+          Hex.bytes(rpc.call("debug_getRawBlock", block.toString())));
     } catch (MalformedRlpException e) {
-      throw new UnavailableException("block %s cannot be read".formatted(header.number()), e);
+      throw new UnavailableException("block %s cannot be read".formatted(block), e);
     }
   }
 
@@ -159,13 +170,18 @@ public final class GethClient implements ExecutionClient {
     if (!(alone instanceof Built own)) {
       return alone;
     }
+    return filler(attributes, top).fromMempool(own, own.payload().block().transactions(), admitted);
+  }
+
+  @Override
+  public BuildResult buildInTime(
+      BlockAttributes attributes, List<Bytes> top, List<Bytes> pool, Duration timeout) {
+    return filler(attributes, top).fromList(pool);
+  }
+
+  private PoolFiller filler(BlockAttributes attributes, List<Bytes> top) {
     return new PoolFiller(
-            rpc,
-            top,
-            DaLimit.NONE,
-            transactions -> lastTrialOrNew(attributes, transactions),
-            this::execute)
-        .fromMempool(own, own.payload().block().transactions(), admitted);
+        rpc, top, DaLimit.NONE, transactions -> lastTrialOrNew(attributes, transactions), this::execute);
   }
 
   private BuildResult lastTrialOrNew(BlockAttributes attributes, List<Bytes> transactions) {
@@ -229,6 +245,18 @@ public final class GethClient implements ExecutionClient {
     return rpc.traceBlock("debug_traceBlock", block, Tracers.SUMMARY).stream()
         .map(Tracers::summary)
         .toList();
+  }
+
+  /** Traces the block by its hash, because geth limits the size of a request. */
+  @Override
+  public List<Footprint> footprints(Payload built, Set<Address> ignored) {
+    if (!built.hash().equals(executed) && !(execute(built) instanceof Valid)) {
+      throw new UnavailableException("the client cannot execute block " + built.header().ref());
+    }
+    return StateAccesses.footprints(
+        built.block(),
+        ignored,
+        options -> rpc.traceBlock("debug_traceBlockByHash", built.hash().toString(), options));
   }
 
   @Override

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.AccountProof;
 import network.superblock.clients.execution.BlockStart;
@@ -25,6 +24,7 @@ import network.superblock.clients.execution.geth.PoolFiller;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.execution.rpc.StateAccesses;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -34,7 +34,6 @@ import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
-import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.ethereum.transaction.Wei;
@@ -278,6 +277,7 @@ public final class OpClient implements ExecutionClient {
    * Builds a block of the top, followed by the valid ones of the given mempool transactions. Fails
    * if those execute too slowly after this particular top.
    */
+  @Override
   public BuildResult buildInTime(
       BlockAttributes attributes, List<Bytes> top, List<Bytes> pool, Duration timeout) {
     var header = depositsOnly(attributes).header();
@@ -324,28 +324,15 @@ public final class OpClient implements ExecutionClient {
     return tracer(built).summaries();
   }
 
-  /**
-   * Returns the state that each non-deposit transaction of a built block reads and writes. Stops
-   * before the first transaction that is too large to trace.
-   *
-   * @param ignored accounts to omit, besides the L1Block predeploy and the fee vaults
-   */
+  /** Stops before the first transaction that is too large to trace. */
+  @Override
   public List<Footprint> footprints(Payload built, Set<Address> ignored) {
-    var accesses = new StateAccesses(ignored, built.header().feeRecipient());
-    var all = built.block().transactions();
-    var tracer = tracer(built);
-    var reads = tracer.trace(StateAccesses.READS);
-    var writes = tracer.trace(StateAccesses.WRITES);
-    return IntStream.range(Deposit.countIn(all), reads.size())
-        .parallel()
-        .mapToObj(i ->
-            new Footprint(
-                all.get(i),
-                TransactionSender.of(all.get(i)).orElseThrow(),
-                Optional.empty(),
-                accesses.reads(reads.get(i)),
-                accesses.writes(writes.get(i))))
-        .toList();
+    return StateAccesses.footprints(built.block(), ignored, tracer(built)::trace);
+  }
+
+  @Override
+  public List<Bytes> transactionsOf(Hash32 replaced) {
+    return geth.transactionsOf(replaced);
   }
 
   private BlockTracer tracer(Payload built) {

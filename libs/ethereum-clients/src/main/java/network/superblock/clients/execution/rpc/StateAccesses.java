@@ -1,27 +1,32 @@
-package network.superblock.clients.execution.opstack;
+package network.superblock.clients.execution.rpc;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import network.superblock.clients.execution.rpc.Tracers;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.protocol.block.Footprint;
 import tools.jackson.databind.JsonNode;
 
 /** Reads from {@code prestateTracer} which state a transaction has read and changed. */
-final class StateAccesses {
+public final class StateAccesses {
 
   /**
    * The {@code prestateTracer} options for listing the state that a transaction reads. They omit
    * contract code, to keep the response small.
    */
-  static final Map<String, Object> READS =
+  private static final Map<String, Object> READS =
       Tracers.options("prestateTracer", Map.of("disableCode", true, "includeEmpty", true));
 
-  static final Map<String, Object> WRITES =
+  private static final Map<String, Object> WRITES =
       Tracers.options("prestateTracer", Map.of("disableCode", true, "diffMode", true));
 
   /** The OP Stack predeploys that every block changes: L1Block and the four fee vaults. */
@@ -30,13 +35,36 @@ final class StateAccesses {
 
   private final Set<Address> ignored = new HashSet<>(CHANGED_BY_EVERY_BLOCK);
 
-  StateAccesses(Set<Address> ignored, Address feeRecipient) {
+  private StateAccesses(Set<Address> ignored, Address feeRecipient) {
     this.ignored.addAll(ignored);
     this.ignored.add(feeRecipient);
   }
 
+  /**
+   * Returns the footprint of each traced transaction of a block, except its deposits.
+   *
+   * @param tracer traces the block with the given options, and returns a result per transaction
+   */
+  public static List<Footprint> footprints(
+      EthereumBlock block, Set<Address> ignored, Function<Map<String, ?>, List<JsonNode>> tracer) {
+    var accesses = new StateAccesses(ignored, block.header().feeRecipient());
+    var all = block.transactions();
+    var reads = tracer.apply(READS);
+    var writes = tracer.apply(WRITES);
+    return IntStream.range(Deposit.countIn(all), reads.size())
+        .parallel()
+        .mapToObj(i ->
+            new Footprint(
+                all.get(i),
+                TransactionSender.of(all.get(i)).orElseThrow(),
+                Optional.empty(),
+                accesses.reads(reads.get(i)),
+                accesses.writes(writes.get(i))))
+        .toList();
+  }
+
   /** Parses the read set from a prestate trace. Written slots also count as read. */
-  Set<Footprint.Key> reads(JsonNode prestate) {
+  private Set<Footprint.Key> reads(JsonNode prestate) {
     var keys = slots(prestate);
     prestate.propertyNames().forEach(account -> keys.add(key(account)));
     return counted(keys);
@@ -46,7 +74,7 @@ final class StateAccesses {
    * Parses the state that a transaction wrote from its state diff. The diff omits zero values, so
    * storage slots are collected from both its pre-state and its post-state.
    */
-  Set<Footprint.Key> writes(JsonNode difference) {
+  private Set<Footprint.Key> writes(JsonNode difference) {
     var before = difference.path("pre");
     var after = difference.path("post");
     var keys = slots(before);

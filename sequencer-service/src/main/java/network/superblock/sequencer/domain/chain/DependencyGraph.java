@@ -1,10 +1,11 @@
-package network.superblock.sequencer.domain.opstack;
+package network.superblock.sequencer.domain.chain;
 
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
@@ -17,18 +18,34 @@ import network.superblock.protocol.block.Footprint;
  * transaction conflicts with the xT if it writes state that the xT read, or has the same sender. A
  * later transaction depends on an earlier one if it reads its writes, or has the same sender.
  */
-final class DependencyGraph {
+public final class DependencyGraph {
 
   private DependencyGraph() {}
 
-  static SequencedMap<Bytes, Address> dependents(List<Footprint> xt, List<Footprint> pool) {
+  /** Finds the transactions that must wait so that the xT can run after the others. */
+  public static SequencedMap<Bytes, Address> dependents(List<Footprint> xt, List<Footprint> pool) {
+    return dependents(xt, new HashMap<>(), pool);
+  }
+
+  /**
+   * Finds the transactions that must wait so that the xT can also run before the others. These
+   * include the transactions that read the xT's writes.
+   */
+  public static SequencedMap<Bytes, Address> inEitherOrder(
+      List<Footprint> xt, List<Footprint> pool) {
+    var changed = new HashMap<Footprint.Key, Address>();
+    xt.forEach(each -> each.writes().forEach(key -> changed.put(key, key.account())));
+    return dependents(xt, changed, pool);
+  }
+
+  private static SequencedMap<Bytes, Address> dependents(
+      List<Footprint> xt, Map<Footprint.Key, Address> changed, List<Footprint> pool) {
     var read = new HashSet<Footprint.Key>();
     var senders = new HashMap<Address, Address>();
     for (var each : xt) {
       read.addAll(each.reads());
       senders.put(each.sender(), each.sender());
     }
-    var changed = new HashMap<Footprint.Key, Address>();
     var dependents = new LinkedHashMap<Bytes, Address>();
     for (var local : pool) {
       var cause =
