@@ -236,10 +236,18 @@ class OpModesIT {
         publisher.keepRunning(
             instance,
             () -> {
-              await().atMost(TIMEOUT).until(() -> sequencer.isMined(slow));
+              // The payment changes the balance of the leg's sender, which makes the code fast.
               pay();
+              await().atMost(TIMEOUT).until(() -> sequencer.isMined(slow));
             });
     publisher.abort(xt, vote.instance());
+
+    pay();
+    pay();
+    var hash = Keccak256.hash(leg).toString();
+    assertThat(rollup.client().read("eth_getTransactionReceipt", hash).isNull())
+        .as("the aborted leg has not run alone")
+        .isTrue();
   }
 
   @Test

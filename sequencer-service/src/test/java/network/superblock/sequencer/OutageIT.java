@@ -10,7 +10,6 @@ import java.util.Map;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
-
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
@@ -129,10 +128,14 @@ class OutageIT {
       var xt = PingPongXts.next(rollup);
       var vote = vote(xt, rollup, sequencer);
       var shop = Address.fromHex("5b".repeat(20));
-      var nonce = sequencer.call("eth_getTransactionCount", TestRollup.ALICE.address().toString(), "latest");
+      var nonce =
+          sequencer.call(
+              "eth_getTransactionCount", TestRollup.ALICE.address().toString(), "latest");
       var fee = Wei.of(10_000_000_000L);
-      var body = Transaction.call(Hex.quantity(nonce.path("result")), 21_000, fee, fee, shop, Bytes.EMPTY);
-      var conflicting = sequencer.send(SignedTransaction.sign(body, TestRollup.ALICE, rollup.chain()));
+      var body =
+          Transaction.call(Hex.quantity(nonce.path("result")), 21_000, fee, fee, shop, Bytes.EMPTY);
+      var conflicting =
+          sequencer.send(SignedTransaction.sign(body, TestRollup.ALICE, rollup.chain()));
 
       passTheWithdrawal(sequencer);
       var other = makeTwoLocalBlocks(rollup, sequencer);

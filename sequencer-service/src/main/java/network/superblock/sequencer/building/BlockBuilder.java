@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import network.superblock.clients.execution.BlockStart;
@@ -24,7 +25,6 @@ import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.block.Receipt;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.rlp.MalformedRlpException;
-import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.XtBinding;
@@ -65,6 +65,7 @@ public final class BlockBuilder {
   private final ExecutionClient client;
   private final CoordinatorAccount coordinator;
   private final EvidenceReader evidence;
+  private final SlowTransactions slow = new SlowTransactions();
 
   private volatile @Nullable Parent lastParent;
 
@@ -120,7 +121,8 @@ public final class BlockBuilder {
     try {
       switch (command) {
         case ClientCommand.Build build when build.isTrial() -> client.endTrial();
-        case ClientCommand.Trace(var block) when !block.includedXts().isEmpty() -> client.endTrial();
+        case ClientCommand.Trace(var block) when !block.includedXts().isEmpty() ->
+            client.endTrial();
         case ClientCommand.Adopt(var block) -> noteParent(payload(block));
         case ClientCommand.Build _,
             ClientCommand.ReadBlock _,
@@ -151,9 +153,9 @@ public final class BlockBuilder {
           case Pool.Empty _ -> client.build(attributes, top);
           case Pool.Listed(var listed, var timeout) ->
               client.buildInTime(attributes, top, listed, timeout);
-          case Pool.Replayed(var block) -> client.buildInTime(attributes, top, client.transactionsOf(block), Pool.LONG_TIMEOUT);
-          case Pool.Mempool pool ->
-              client.buildInTime(attributes, top, admittedTo(pool, attributes), pool.timeout());
+          case Pool.Replayed(var block) ->
+              client.buildInTime(attributes, top, client.transactionsOf(block), Pool.LONG_TIMEOUT);
+          case Pool.Mempool pool -> fromMempool(attributes, top, pool);
         };
     return switch (built) {
       case BuildResult.StaleParent _ -> head();
@@ -167,13 +169,31 @@ public final class BlockBuilder {
     };
   }
 
-  private Predicate<PoolTransaction> admittedTo(Pool.Mempool pool, BlockAttributes attributes) {
+  private BuildResult fromMempool(BlockAttributes attributes, List<Bytes> top, Pool.Mempool pool) {
+    var hasMetBound = new AtomicBoolean();
     Predicate<PoolTransaction> admitted =
-        each ->
-            !pool.withheld().contains(each.raw())
-                && (attributes.op().isPresent() || !isBound(each.raw()))
-                && !coordinator.hasSigned(each.raw());
-    return pool.isLowGas() ? OpClient.lowGasOnly(admitted, pool.timeout()) : admitted;
+        each -> {
+          if (XtBinding.isIn(each.raw(), coordinator.mailbox())) {
+            hasMetBound.set(true);
+            return false;
+          }
+          return !pool.withheld().contains(each.raw()) && !coordinator.hasSigned(each.raw());
+        };
+    if (attributes.op().isEmpty()) {
+      return client.buildInTime(attributes, top, admitted, pool.timeout());
+    }
+    if (pool.isLowGas()) {
+      var lowGas = OpClient.lowGasOnly(admitted, pool.timeout());
+      return client.buildInTime(attributes, top, lowGas, pool.timeout());
+    }
+    var fast = admitted.and(slow.start(OpClient.lowGasOnly(_ -> true, pool.timeout())));
+    var built = client.buildInTime(attributes, top, fast, pool.timeout());
+    if (built instanceof BuildResult.Built) {
+      slow.inTime();
+    } else if (built instanceof BuildResult.TooSlow && hasMetBound.get()) {
+      slow.tooSlow();
+    }
+    return built;
   }
 
   List<Bytes> signedTop(BlockAttributes attributes, List<TopXt> top) {
@@ -195,17 +215,6 @@ public final class BlockBuilder {
 
   BlockStart start(BlockAttributes attributes) {
     return client.blockStart(parent(attributes.parent()).header(), attributes);
-  }
-
-  /**
-   * Returns whether a transaction carries an xT's binding. Standalone rollups never take such a
-   * transaction from the mempool. OP rollups do, because otherwise anyone could send one to force
-   * empty blocks at no cost.
-   */
-  private boolean isBound(Bytes transaction) {
-    return TransactionDecoder.accessListOf(transaction)
-        .filter(entries -> XtBinding.isIn(entries, coordinator.mailbox()))
-        .isPresent();
   }
 
   private CommandResponse execute(ClientCommand.Build command, Payload payload) {

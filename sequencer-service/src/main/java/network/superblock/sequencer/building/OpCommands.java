@@ -14,6 +14,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.TransactionSender;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.sequencer.domain.client.ClientCommand.Around;
@@ -206,7 +207,7 @@ final class OpCommands {
 
   /**
    * Returns the mempool transactions of reorged blocks, to include them again. Omits those signed
-   * with the coordinator's key, and OP interop ones, which may have caused the reorg.
+   * with the coordinator's key, bound ones, and OP interop ones, which may have caused the reorg.
    */
   private List<Bytes> oldPools(L2Block first, List<L2Block> later) {
     var all =
@@ -216,7 +217,10 @@ final class OpCommands {
     return MempoolSection.of(
             all,
             List.of(),
-            it -> !coordinator.hasSigned(it.raw()) && !LegPolicy.namesInteropInbox(it.raw()))
+            it ->
+                !coordinator.hasSigned(it.raw())
+                    && !XtBinding.isIn(it.raw(), coordinator.mailbox())
+                    && !LegPolicy.namesInteropInbox(it.raw()))
         .raw();
   }
 

@@ -12,7 +12,8 @@ import network.superblock.service.lifecycle.UnavailableException;
 
 /**
  * Persists the hashes of the blocks that the sequencer last sent. The first line has its reorg
- * counter, and each further line a block's number and hash. A second file has the height of the last candidate block. Thread-safe.
+ * counter, and each further line a block's number and hash. A second file has the height of the
+ * last candidate block. Thread-safe.
  */
 public final class RecentHeadsFile {
 
@@ -48,7 +49,9 @@ public final class RecentHeadsFile {
     }
   }
 
-  /** Reads the last candidate block's height. A damaged file counts as a vote that is still open. */
+  /**
+   * Reads the last candidate block's height. A damaged file counts as a vote that is still open.
+   */
   private BlockNumber readVoted() throws IOException {
     try {
       return new BlockNumber(Long.parseLong(directory.read(VOTED).orElse("0").strip()));

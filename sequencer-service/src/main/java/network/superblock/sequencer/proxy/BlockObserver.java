@@ -146,8 +146,11 @@ final class BlockObserver implements OpNodeHandler, AutoCloseable {
     try {
       return switch (done) {
         case Trial.Failed(_, var reason) -> Optional.of("its trial has failed: " + reason);
-        case Trial.Executed _ when blocks.holdsOurCall(own) ->
+        case Trial.Executed _ when blocks.clientsBlock(own).holdsCoordinatorCall() ->
             Optional.of("it holds a transaction of the coordinator, which would be left out");
+        case Trial.Executed _ when blocks.clientsBlock(own).holdsLeg() ->
+            Optional.of(
+                "it holds a transaction with the binding of an xT, which would be left out");
         case Trial.Executed(_, var payload) -> differenceOf(OpJson.envelope(payload), own);
       };
     } catch (RuntimeException e) {

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
@@ -21,6 +20,7 @@ import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.libp2p.wire.LruMap;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.sequencer.building.BlockBuilder;
@@ -76,16 +76,15 @@ final class BlockTranslator {
 
   /** Parses the client's response to getPayload; empty if it is an error. */
   Optional<ClientsBlock> clientsBlock(EngineResponse response) {
-    return PayloadHeader.in(response.body())
-        .map(_ -> clientsBlock(response.parseResult(), coordinator.address()));
+    return PayloadHeader.in(response.body()).map(_ -> clientsBlock(response.parseResult()));
   }
 
   /**
-   * Parses a getPayload result, and checks whether anything in the block is signed with the
-   * coordinator's key. All transactions are checked, not just those addressed to the mailbox,
+   * Parses a getPayload result, and checks whether anything in the block is bound or signed with
+   * the coordinator's key. All transactions are checked, not just those addressed to the mailbox,
    * because EIP-7702 delegation lets others reach the mailbox too.
    */
-  static ClientsBlock clientsBlock(JsonNode envelope, Address coordinator) {
+  static ClientsBlock clientsBlock(JsonNode envelope, Address coordinator, Address mailbox) {
     var all =
         envelope
             .at("/executionPayload/transactions")
@@ -94,7 +93,7 @@ final class BlockTranslator {
             .toList();
     return new ClientsBlock(
         all.parallelStream().anyMatch(raw -> TransactionSender.usesKeyOf(coordinator, raw)),
-        Set.copyOf(all));
+        all.stream().anyMatch(raw -> XtBinding.isIn(raw, mailbox)));
   }
 
   Instant headTimestamp() {
@@ -107,12 +106,9 @@ final class BlockTranslator {
         .isEmpty();
   }
 
-  /**
-   * Returns whether the block that the execution client built from its mempool contains anything
-   * signed with the coordinator's key.
-   */
-  boolean holdsOurCall(JsonNode envelope) {
-    return clientsBlock(envelope, coordinator.address()).holdsCoordinatorCall();
+  /** Parses the result of the client's getPayload. */
+  ClientsBlock clientsBlock(JsonNode envelope) {
+    return clientsBlock(envelope, coordinator.address(), coordinator.mailbox());
   }
 
   /**

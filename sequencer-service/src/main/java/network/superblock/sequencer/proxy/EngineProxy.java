@@ -41,6 +41,7 @@ public final class EngineProxy implements AutoCloseable {
   private final Optional<Mode> firstMode;
   private final RestartNoteFile note;
   private final Address coordinator;
+  private final Address mailbox;
   private final PayloadJournal journal;
   private final EnginePort port;
   private volatile OpNodeHandler handler;
@@ -59,10 +60,12 @@ public final class EngineProxy implements AutoCloseable {
       EngineToken token,
       DataDirectory data,
       Address coordinator,
+      Address mailbox,
       Duration forkLead) {
     this.forks = new UnknownForkDetector(data, forkLead);
     this.forkChoiceLock = new ForkChoiceLock(forks);
     this.coordinator = coordinator;
+    this.mailbox = mailbox;
     this.firstMode = new ModeFile(data).read();
     this.note = new RestartNoteFile(data);
     this.handler =
@@ -105,7 +108,7 @@ public final class EngineProxy implements AutoCloseable {
     return PayloadHeader.in(clients.body())
             .filter(it -> note.note().allows(it.parentHash()))
             .isPresent()
-        && !BlockTranslator.clientsBlock(clients.parseResult(), coordinator).holdsCoordinatorCall();
+        && BlockTranslator.clientsBlock(clients.parseResult(), coordinator, mailbox).isPlain();
   }
 
   /** Routes op-node's calls to this handler, including calls that are waiting for startup. */

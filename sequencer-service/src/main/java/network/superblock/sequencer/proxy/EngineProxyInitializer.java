@@ -51,9 +51,11 @@ final class EngineProxyInitializer
             .map(host -> new InetSocketAddress(host, settings.port()))
             .orElseGet(() -> new InetSocketAddress(settings.port()));
     var data = DataDirectory.open(required(binder, "data-dir", Path.class));
+    var mailbox = required(binder, "mailbox", Address.class);
     try {
       var proxy =
-          new EngineProxy(address, engine, token, data, coordinator(binder), settings.maxRestore());
+          new EngineProxy(
+              address, engine, token, data, coordinator(binder), mailbox, settings.maxRestore());
       log.info("forwards op-node's calls on port {}", settings.port());
       return proxy;
     } catch (ChannelBindException e) {

@@ -63,7 +63,7 @@ final class StartingSequencer implements OpNodeHandler {
     }
     log.info(
         "op-node waits for a block, because an xT may be outstanding, or the client's block"
-            + " uses the coordinator's key");
+            + " uses the coordinator's key or holds a leg");
     try {
       return successor
           .get(EngineProxy.OP_NODE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)

@@ -85,6 +85,16 @@ public final class TestClient {
     return head;
   }
 
+  /** Lists the mempool's transactions that are in no block yet. */
+  public List<Bytes> mempool() {
+    return mempool.stream().filter(it -> !isIncluded(it)).toList();
+  }
+
+  /** Returns whether the transaction is a leg: it has run in a trial, or is named "leg". */
+  public boolean isBound(String transaction) {
+    return transaction.equals("leg") || legs.containsKey(transaction);
+  }
+
   public void offer(String transaction) {
     mempool.add(Bytes.of(transaction.getBytes(UTF_8)));
   }
@@ -145,8 +155,8 @@ public final class TestClient {
       parts.addAll(partsOf(requireNonNull(blocks.get(replaced)).rlp()));
     }
     if (build.pool() instanceof Pool.Mempool(var withheld, _, _)) {
-      for (var transaction : mempool) {
-        if (!withheld.contains(transaction) && !isIncluded(transaction)) {
+      for (var transaction : mempool()) {
+        if (!withheld.contains(transaction) && !isBound(nameOf(transaction))) {
           parts.add(nameOf(transaction));
         }
       }
@@ -214,7 +224,11 @@ public final class TestClient {
               new Footprint.Key(addressOf(contracts.getOrDefault(part, part)), Optional.empty()));
       footprints.add(
           new Footprint(
-              bytes(part), addressOf(part), Optional.ofNullable(legs.get(part)), state, readOnly.contains(part) ? Set.of() : state));
+              bytes(part),
+              addressOf(part),
+              Optional.ofNullable(legs.get(part)),
+              state,
+              readOnly.contains(part) ? Set.of() : state));
     }
     return new CommandResponse.Traced(footprints);
   }

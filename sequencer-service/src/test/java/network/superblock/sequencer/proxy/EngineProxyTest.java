@@ -39,6 +39,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.AccessListEntry;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
@@ -64,6 +65,7 @@ class EngineProxyTest {
 
   private static final Hash32 SECRET = Hash32.fromHex("11".repeat(32));
   private static final SigningKey COORDINATOR = SigningKey.fromHex("22".repeat(32));
+  private static final Address MAILBOX = Address.fromHex("3b".repeat(20));
   private static final String FIRST = "0x" + "aa".repeat(32);
   private static final String SECOND = "0x" + "bb".repeat(32);
   private static final String VALID =
@@ -340,6 +342,27 @@ class EngineProxyTest {
   }
 
   @Test
+  void aClosedNoteLetsNoBoundTransactionPass() throws IOException {
+    Files.writeString(folder.resolve("restart-note"), "closed " + FIRST + "\n");
+    restartOn();
+    var binding = new AccessListEntry(MAILBOX, List.of(Hash32.ZERO, Hash32.ZERO));
+    var payment =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            0,
+            30_000,
+            Wei.of(9),
+            Wei.of(9),
+            Optional.of(Address.ZERO),
+            Wei.of(1),
+            Bytes.EMPTY,
+            List.of(binding));
+    var leg = SignedTransaction.sign(payment, TestRollup.BOB, new ChainId(1)).raw();
+
+    assertThat(getsTheClientsBlock(FIRST, SECOND, leg)).isFalse();
+  }
+
+  @Test
   void aClosedNoteLetsNoTransactionOfTheCoordinatorPass() throws IOException {
     Files.writeString(folder.resolve("restart-note"), "closed " + FIRST + "\n");
     restartOn();
@@ -480,6 +503,7 @@ class EngineProxyTest {
         token,
         new DataDirectory(folder),
         COORDINATOR.address(),
+        MAILBOX,
         Duration.ofMinutes(10));
   }
 

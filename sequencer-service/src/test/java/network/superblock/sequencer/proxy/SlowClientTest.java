@@ -87,7 +87,9 @@ class SlowClientTest {
     var url = URI.create("http://127.0.0.1:" + client.getAddress().getPort());
     var address = new InetSocketAddress(loopback, Port.findFree().number());
     var token = new EngineToken(Hash32.ZERO, clock);
-    proxy = new EngineProxy(address, url, token, new DataDirectory(folder), ANYBODY, Duration.ZERO);
+    proxy =
+        new EngineProxy(
+            address, url, token, new DataDirectory(folder), ANYBODY, ANYBODY, Duration.ZERO);
     proxy.forks().noteSchedule(new ForkSchedule(Optional.empty()));
     var rpc = JsonRpcClient.of(url);
     var settings = Map.of("coordinator-key", "22".repeat(32), "mailbox", ANYBODY);

@@ -127,7 +127,8 @@ public abstract class ExecutionClientContract {
 
     var slot = new Footprint.Key(contract, Optional.of(SLOT));
     assertThat(footprints).extracting(Footprint::transaction).isEqualTo(transactions);
-    assertThat(footprints.getFirst().reads()).containsOnly(keyOf(ALICE.address()), keyOf(contract), slot);
+    assertThat(footprints.getFirst().reads())
+        .containsOnly(keyOf(ALICE.address()), keyOf(contract), slot);
     assertThat(footprints.getFirst().writes()).containsOnly(keyOf(ALICE.address()), slot);
     assertThat(footprints.getLast().reads()).containsOnly(keyOf(BOB.address()), keyOf(stranger));
     assertThat(footprints.getLast().writes()).isEqualTo(footprints.getLast().reads());

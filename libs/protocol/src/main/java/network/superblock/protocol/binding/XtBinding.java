@@ -8,12 +8,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.transaction.AccessListEntry;
 import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.protocol.NetworkId;
 
 /**
@@ -128,6 +130,11 @@ public record XtBinding(Hash32 hash, Instant deadline) {
   public static boolean isIn(List<AccessListEntry> accessList, Address mailbox) {
     return accessList.stream()
         .anyMatch(entry -> entry.account().equals(mailbox) && entry.storageKeys().size() >= 2);
+  }
+
+  /** Returns whether a signed transaction has a binding, and so must run only inside its xT. */
+  public static boolean isIn(Bytes transaction, Address mailbox) {
+    return TransactionDecoder.accessListOf(transaction).filter(it -> isIn(it, mailbox)).isPresent();
   }
 
   /** Returns whether a block with this timestamp would come too late for the xT. */

@@ -1,26 +1,19 @@
 package network.superblock.sequencer.domain.api;
 
-import java.util.Set;
-import network.superblock.ethereum.Bytes;
-
 /**
  * Describes the block that the execution client built from its mempool alone.
  *
  * @param holdsCoordinatorCall whether the coordinator signed any transaction or EIP-7702
  *     authorization in the block
- * @param flagged the block's raw transactions; those that cannot belong to an xT may be omitted
+ * @param holdsLeg whether any transaction in the block has an xT's binding
  */
-public record ClientsBlock(boolean holdsCoordinatorCall, Set<Bytes> flagged) {
+public record ClientsBlock(boolean holdsCoordinatorCall, boolean holdsLeg) {
 
   /** A block without any xT-related transaction. */
-  public static final ClientsBlock PLAIN = new ClientsBlock(false, Set.of());
+  public static final ClientsBlock PLAIN = new ClientsBlock(false, false);
 
-  public ClientsBlock {
-    flagged = Set.copyOf(flagged);
-  }
-
-  /** Returns whether the block contains neither a coordinator call nor any of these legs. */
-  public boolean isFreeOf(Set<Bytes> legs) {
-    return !holdsCoordinatorCall && legs.stream().noneMatch(flagged::contains);
+  /** Returns whether the block contains nothing that may run only inside an xT. */
+  public boolean isPlain() {
+    return !holdsCoordinatorCall && !holdsLeg;
   }
 }

@@ -200,7 +200,9 @@ final class InDoubtBundle {
   private Step filter(L2Block built, List<Footprint> all) {
     var pool = all.stream().filter(it -> it.xt().isEmpty()).toList();
     var dependents = DependencyGraph.dependents(footprints.orElseThrow(), pool);
-    return dependents.isEmpty() ? new Speculating(built) : new Filtering(deferred.defer(pool, dependents));
+    return dependents.isEmpty()
+        ? new Speculating(built)
+        : new Filtering(deferred.defer(pool, dependents));
   }
 
   private Step giveUp(L2Block full) {

@@ -224,6 +224,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     if (!allowsTransactions(call.job())) {
       respond(new PayloadResponse.ClientsOwn());
     } else if (call.job().parent().equals(head())) {
+      planner.noteClientsBlock(call.clients());
       plan(call.job(), now);
     } else {
       // op-node calls getPayload for a block on an old parent only to cancel that build.
@@ -386,7 +387,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     }
     var call = request.map(Request::call);
     production.follow(
-        planner.plan(open.get(), call, state, now),
+        planner.plan(open.get(), call, now),
         planner.fallback(open.get(), call, state),
         state.withheld(),
         now);

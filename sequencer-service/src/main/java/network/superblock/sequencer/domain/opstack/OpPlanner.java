@@ -3,12 +3,11 @@ package network.superblock.sequencer.domain.opstack;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.block.WaitingTransaction;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.sequencer.domain.api.ClientsBlock;
 import network.superblock.sequencer.domain.api.SequencerInput.PayloadRequested;
 import network.superblock.sequencer.domain.api.SequencerRules;
 import network.superblock.sequencer.domain.api.SequencerState;
@@ -28,6 +27,12 @@ final class OpPlanner {
   private Optional<Instant> restoringSince = Optional.empty();
   private Optional<Instant> joinedAt = Optional.empty();
 
+  /**
+   * Whether the client's last own block had to be rebuilt. Its mempool then probably still holds
+   * the cause, so the next block is built before op-node asks for it.
+   */
+  private boolean expectsRebuild;
+
   OpPlanner(SequencerRules rules, NextBlock next, OpNodeChain chain) {
     this.rules = rules;
     this.next = next;
@@ -36,6 +41,11 @@ final class OpPlanner {
 
   void votedWith(CandidateBlock candidate) {
     lastVote = Optional.of(candidate);
+  }
+
+  /** Records the client's own block for op-node's getPayload, if it was fetched. */
+  void noteClientsBlock(Optional<ClientsBlock> block) {
+    expectsRebuild = block.filter(it -> !it.isPlain()).isPresent();
   }
 
   /** Refreshes the snapshot of missing and in-doubt xTs from which the next block is planned. */
@@ -119,11 +129,10 @@ final class OpPlanner {
    *
    * @param call op-node's getPayload, if it has arrived
    */
-  BlockPlan plan(
-      BlockAttributes job, Optional<PayloadRequested> call, SequencerState state, Instant now) {
+  BlockPlan plan(BlockAttributes job, Optional<PayloadRequested> call, Instant now) {
     if (!mayOweXts() || hasRestoredTooLong(now)) {
       var again = new BlockPlan.WithDraft(job, List.of());
-      var fits = call.isEmpty() || isClientsBlockFreeOf(state.withheld(), call);
+      var fits = call.isEmpty() ? !expectsRebuild : isClientsBlockPlain(call);
       return inDoubt(again).orElse(fits ? new BlockPlan.ClientsOwn() : again);
     }
     if (chain.isRewinding()) {
@@ -155,15 +164,14 @@ final class OpPlanner {
           .<BlockPlan.Fallback>map(BlockPlan.Candidate::new)
           .orElseGet(() -> new BlockPlan.Empty(job));
     }
-    // Fall back to the execution client's own block only if no vote is pending. That block may
-    // contain a leg that leaked into the mempool, which otherwise only makes the leg's xT fail.
-    return !(state instanceof BuildingLocked(Withdrawn _)) && isClientsBlockFreeOf(Set.of(), call)
+    // Fall back to the execution client's own block only if no vote is pending.
+    return !(state instanceof BuildingLocked(Withdrawn _)) && isClientsBlockPlain(call)
         ? new BlockPlan.ClientsOwn()
         : new BlockPlan.Empty(job);
   }
 
-  private static boolean isClientsBlockFreeOf(Set<Bytes> legs, Optional<PayloadRequested> call) {
-    return call.flatMap(PayloadRequested::clients).filter(it -> it.isFreeOf(legs)).isPresent();
+  private static boolean isClientsBlockPlain(Optional<PayloadRequested> call) {
+    return call.flatMap(PayloadRequested::clients).filter(ClientsBlock::isPlain).isPresent();
   }
 
   private Optional<BlockPlan> inDoubt(BlockPlan.WithDraft block) {

@@ -195,19 +195,32 @@ final class OpProduction {
   }
 
   /**
-   * Gives a block with committed xTs a second build with a low-gas mempool section, because a busy
-   * machine can make any dry run slow. Returns false if this block or its parent has had one: a
-   * transaction that is really slow must lead to a fallback, so that the next block mines it.
+   * Gives a block a second build with a low-gas mempool section, because a busy machine can make
+   * any dry run slow. Returns false if this block has had one. Also returns false for a block with
+   * committed xTs whose parent has had one: a transaction that is really slow must lead to a
+   * fallback, so that the next block mines it.
    */
   private boolean cutDown() {
     var block = next.head().number().next();
-    if (!(plan instanceof BlockPlan.WithDraft && fallback instanceof BlockPlan.Candidate)
-        || cutDown.filter(last -> last.equals(block) || last.next().equals(block)).isPresent()) {
+    var mayRetry =
+        isRebuildWithoutXts()
+            || (plan instanceof BlockPlan.WithDraft
+                && fallback instanceof BlockPlan.Candidate
+                && cutDown.filter(last -> last.next().equals(block)).isEmpty());
+    if (!mayRetry || cutDown.equals(Optional.of(block))) {
       return false;
     }
     cutDown = Optional.of(block);
     effects.accept(new SequencerEffect.CutDown(block));
     return true;
+  }
+
+  /**
+   * Returns whether the block has no xTs, and is built only because the client's own is unusable.
+   * Anyone can cause that, so it must not lead to a block without mempool transactions.
+   */
+  private boolean isRebuildWithoutXts() {
+    return plan instanceof BlockPlan.WithDraft && fallback instanceof BlockPlan.Empty;
   }
 
   /**
@@ -270,7 +283,7 @@ final class OpProduction {
         Collections.max(List.of(requestedAt, plannedAt)).plus(timeOfDraft().multipliedBy(2));
     // Shorten the wait for the block's build if op-node's getPayload would otherwise be delayed by
     // more than the operator's max-block-delay setting.
-    var end = start.plus(Pool.TIMEOUT);
+    var end = start.plus(isRebuildWithoutXts() ? Pool.LONG_TIMEOUT : Pool.TIMEOUT);
     return rules
         .op()
         .flatMap(OpRules::maxBlockDelay)

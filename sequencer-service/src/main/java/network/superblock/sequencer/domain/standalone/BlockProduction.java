@@ -41,7 +41,8 @@ final class BlockProduction {
   private record Building(Build build, Instant since) implements Stage {}
 
   /** The client is tracing the block, to find the transactions that conflict with the bundle. */
-  private record Tracing(Build build, L2Block block, UndecidedBundle bundle, Instant since) implements Stage {}
+  private record Tracing(Build build, L2Block block, UndecidedBundle bundle, Instant since)
+      implements Stage {}
 
   /** The execution client has built the block, which becomes the head at its scheduled time. */
   private record Executed(L2Block block) implements Stage {}
@@ -105,7 +106,8 @@ final class BlockProduction {
 
   private BlockAttributes attributes() {
     var planned = next.attributes().orElseThrow();
-    return rule instanceof MempoolRule.Replay(_, var timestamp) && timestamp.isAfter(next.timestamp())
+    return rule instanceof MempoolRule.Replay(_, var timestamp)
+            && timestamp.isAfter(next.timestamp())
         ? BlockAttributes.after(planned.parent(), timestamp, planned.feeRecipient())
         : planned;
   }
@@ -203,8 +205,8 @@ final class BlockProduction {
 
   /**
    * Restarts the build as an empty block, with neither mempool transactions nor xTs. Any committed
-   * xTs that this removes enter the chain through their candidate block instead. A replay is retried,
-   * because users have already seen its transactions.
+   * xTs that this removes enter the chain through their candidate block instead. A replay is
+   * retried, because users have already seen its transactions.
    */
   void fallBack(String reason) {
     var since =

@@ -156,7 +156,10 @@ public final class StandaloneBlocks implements RollupBlocks {
 
   @Override
   public boolean canVote() {
-    return restoration.isIdle() && outbox.sent().equals(head()) && missing().isEmpty() && replaced.after(head()).isEmpty();
+    return restoration.isIdle()
+        && outbox.sent().equals(head())
+        && missing().isEmpty()
+        && replaced.after(head()).isEmpty();
   }
 
   /**
@@ -404,7 +407,11 @@ public final class StandaloneBlocks implements RollupBlocks {
 
   @Override
   public Stream<Instant> wakeTimes() {
-    return Stream.of(restoration.wakeAt().stream(), production.wakeTimes(), foreign.wakeTimes(), undecidedFrom.stream())
+    return Stream.of(
+            restoration.wakeAt().stream(),
+            production.wakeTimes(),
+            foreign.wakeTimes(),
+            undecidedFrom.stream())
         .flatMap(alarms -> alarms);
   }
 

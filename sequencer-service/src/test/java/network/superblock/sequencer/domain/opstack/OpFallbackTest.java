@@ -3,13 +3,15 @@ package network.superblock.sequencer.domain.opstack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.sequencer.domain.TestRollup;
-import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import network.superblock.sequencer.domain.client.CommandResponse;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** op-node gets a block in time, although a user makes ours or the client's own slow. */
 class OpFallbackTest {
@@ -18,27 +20,56 @@ class OpFallbackTest {
   private final TestRollup rollup = node.rollup;
 
   @Test
-  void theClientsBlockMayHoldARunningLegIfNoVoteIsOpen() {
-    node.waitUntilBefore(100);
-    rollup.start("a");
-    node.client.offer("a");
-    node.client.offer("local");
-    rollup.holdClient();
-    assertThat(node.ask()).isEmpty();
+  void aLegStaysOutOfEveryBlockAndOtherTransactionsGoOn() {
+    node.client.offer("leg");
+    node.client.offer("first");
+    assertThat(node.makeBlock()).isEqualTo("first");
 
-    rollup.respondToHeld(new CommandResponse.TooSlow());
-
-    assertThat(node.response()).contains(new PayloadResponse.ClientsOwn());
+    node.client.offer("second");
+    node.commit("a");
+    assertThat(node.makeBlock()).isEqualTo("a second");
+    assertThat(rollup.fallbacks).isEmpty();
   }
 
   @Test
-  void aCallOfTheCoordinatorLeavesOnlyTheDepositsAndThenALowGasMempoolSection() {
-    node.client.offer("begin");
+  void aLegAndASlowTransactionEmptyNoBlock() {
+    node.client.offer("leg");
+    for (var local : List.of("first", "second", "third")) {
+      node.client.offer(local);
+      rollup.holdClient();
+      node.ask();
+      assertThat(node.runUntilTheMempoolSection().isLowGas()).isFalse();
+
+      rollup.respondToHeld(new CommandResponse.TooSlow());
+      assertThat(node.runUntilTheMempoolSection().isLowGas()).isTrue();
+      rollup.advance(Pool.TIMEOUT);
+      rollup.releaseClient();
+
+      assertThat(node.adopt()).isEqualTo(local);
+    }
+    assertThat(rollup.fallbacks).isEmpty();
+  }
+
+  @Test
+  void whileALegIsInTheMempoolEachBlockIsReadyWhenOpNodeAsks() {
+    node.client.offer("leg");
+    node.makeBlock();
+    node.client.offer("local");
+    node.waitUntilBefore(51);
     rollup.holdClient();
+
+    assertThat(node.makeBlock()).isEqualTo("local");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"begin", "leg"})
+  void aStalledBuildLeavesOnlyTheDepositsAndThenALowGasMempoolSection(String unfit) {
+    node.client.offer(unfit);
+    rollup.holdClient();
+
     node.ask();
     assertThat(node.runUntilTheMempoolSection().isLowGas()).isFalse();
-
-    rollup.advance(Pool.TIMEOUT);
+    rollup.advance(Pool.LONG_TIMEOUT);
     assertThat(node.adopt()).isEmpty();
 
     node.ask();
@@ -143,7 +174,7 @@ class OpFallbackTest {
     rollup.holdClient();
     node.ask();
     node.runUntilTheMempoolSection();
-    rollup.advance(Pool.TIMEOUT);
+    rollup.advance(Pool.LONG_TIMEOUT);
 
     rollup.respondToHeld(new CommandResponse.Failed("op-node has another head"));
 

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -149,16 +147,14 @@ final class TestOpNode {
   }
 
   private BuiltBlock own() {
-    var build = new Build(job.orElseThrow(), List.of(), new Pool.Mempool(new TreeSet<>()));
+    var build = new Build(job.orElseThrow(), List.of(), new Pool.Listed(client.mempool()));
     return ((Built) client.respond(build)).block();
   }
 
   /** The transaction "begin" stands for a call of the coordinator. */
   private ClientsBlock clientsBlock() {
     var names = List.of(new String(own().rlp().toArray(), UTF_8).split(" "));
-    return new ClientsBlock(
-        names.contains("begin"),
-        names.stream().map(it -> Bytes.of(it.getBytes(UTF_8))).collect(Collectors.toSet()));
+    return new ClientsBlock(names.contains("begin"), names.stream().anyMatch(client::isBound));
   }
 
   /** Makes a block that must not be held, and returns its content. */

@@ -233,12 +233,9 @@ class OpFaultsIT extends OnOpDevnet {
       assertThatThrownBy(() -> client.send(top.getFirst())).hasMessageContaining("below minimum");
       client.call("miner_setGasPrice", "0x0");
     }
-    top.forEach(client::send);
+    client.send(top.getFirst());
 
-    var send = hashOf(xt.transactionsOn(A).getLast());
-    Await.within(LIMIT).until(() -> client.blockOf(send).isPresent());
-    assertThatThrownBy(() -> client.awaitSuccess(send))
-        .hasMessageContaining("reverted the transaction");
+    network.awaitBlocks(A, 3);
     commitsAnXt();
     assertThat(client.blockOf(hashOf(top.getFirst()))).isEmpty();
   }

@@ -8,9 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -109,7 +108,7 @@ public final class ExecutionClient {
     return new ClientsBlock(
         own.transactions().stream()
             .anyMatch(raw -> transactions.read(raw).sender().equals(COORDINATOR)),
-        Set.copyOf(own.transactions()));
+        own.transactions().stream().anyMatch(transactions::isBound));
   }
 
   boolean stalls(TopXt xt) {
@@ -201,7 +200,7 @@ public final class ExecutionClient {
       leaked
           .filter(raw -> execution.refusal(transactions.read(raw)).isEmpty())
           .ifPresent(raw -> execution.run(raw, transactions.read(raw)));
-      fill(execution, new TreeSet<>());
+      fill(execution, _ -> false);
       slow.forEach(raw -> takes(execution, raw));
     }
     return seal(job, execution, List.of());
@@ -311,7 +310,7 @@ public final class ExecutionClient {
       call(execution, new Call.End());
     }
     if (pool instanceof Pool.Mempool(var withheld, _, _)) {
-      fill(execution, withheld);
+      fill(execution, raw -> withheld.contains(raw) || transactions.isBound(raw));
     }
     if (pool instanceof Pool.Replayed(var replaced)) {
       blocks.of(replaced).transactions().forEach(raw -> takes(execution, raw));
@@ -371,9 +370,9 @@ public final class ExecutionClient {
   }
 
   /** Takes from the mempool what can stand in the block, in the order in which it came. */
-  private void fill(BlockExecution execution, SortedSet<Bytes> withheld) {
+  private void fill(BlockExecution execution, Predicate<Bytes> isExcluded) {
     var left = new ArrayList<>(mempool);
-    left.removeAll(withheld);
+    left.removeIf(isExcluded);
     for (var before = left.size() + 1; left.size() < before; ) {
       before = left.size();
       left.removeIf(raw -> takes(execution, raw));

@@ -3,8 +3,10 @@ package network.superblock.simulator.ethereum;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -26,10 +28,16 @@ public final class Transactions implements BindingSource {
   private final Map<Transaction, Bytes> raw = new HashMap<>();
   private final Map<Bytes, Transaction> read = new HashMap<>();
   private final Map<XtId, XtBinding> bindings = new HashMap<>();
+  private final Set<Bytes> bound = new HashSet<>();
 
   /** Notes the deadline that all of an xT's transactions carry. Any other xT is not bound. */
   public void bind(XtRequest xt, Instant deadline) {
     bindings.put(xt.id(), new XtBinding(xt.id().hash(), deadline));
+    xt.transactions().forEach(leg -> bound.addAll(leg.transactions()));
+  }
+
+  boolean isBound(Bytes transaction) {
+    return bound.contains(transaction);
   }
 
   @Override

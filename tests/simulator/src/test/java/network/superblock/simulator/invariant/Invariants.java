@@ -70,8 +70,8 @@ public final class Invariants {
                 cut,
                 superblocks,
                 sentBlocks,
- kept,
- blocksOnTime));
+                kept,
+                blocksOnTime));
     topics.slot().watch(this::appended);
     for (var partition : topics.votes().all()) {
       partition.watch(signed -> all.forEach(each -> each.voted(signed)));

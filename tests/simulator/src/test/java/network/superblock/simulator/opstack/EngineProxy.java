@@ -116,10 +116,10 @@ public final class EngineProxy {
     reply(
         request,
         switch (effect.response()) {
-          case PayloadResponse.ClientsOwn _
-              when !request.noTxPool() && holdsCoordinatorCall(request) ->
+          case PayloadResponse.ClientsOwn _ when !request.noTxPool() && needsRebuild(request) ->
               throw new Violation(
-                  "no call of the coordinator comes from the mempool", request.job().toString());
+                  "no leg or call of the coordinator comes from the mempool",
+                  request.job().toString());
           case PayloadResponse.ClientsOwn _ -> request.clients();
           case PayloadResponse.Block(var block) -> Optional.of(blocks.of(block.hash()));
           case PayloadResponse.UnknownPayload _ -> Optional.empty();
@@ -182,7 +182,7 @@ public final class EngineProxy {
     var allowed =
         request
             .clients()
-            .filter(block -> note.allows(block.parentHash()) && !holdsCoordinatorCall(request));
+            .filter(block -> note.allows(block.parentHash()) && !needsRebuild(request));
     early = Optional.empty();
     if (isKnown && run.isPresent()) {
       open.put(++requests, request);
@@ -197,12 +197,12 @@ public final class EngineProxy {
       reply(request, allowed);
     } else {
       early = Optional.of(request);
-      mayWait |= holdsCoordinatorCall(request);
+      mayWait |= needsRebuild(request);
     }
   }
 
-  private boolean holdsCoordinatorCall(Request request) {
-    return describe(request).filter(ClientsBlock::holdsCoordinatorCall).isPresent();
+  private boolean needsRebuild(Request request) {
+    return describe(request).filter(block -> !block.isPlain()).isPresent();
   }
 
   private Optional<ClientsBlock> describe(Request request) {

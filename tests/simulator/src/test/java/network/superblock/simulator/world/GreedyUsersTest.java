@@ -192,7 +192,8 @@ class GreedyUsersTest {
         "no user keeps others out of two blocks in a row",
         doing(effect ->
             effect instanceof IssueCommand(var number, Build(var job, var top, Pool.Mempool pool))
-                ? new IssueCommand(number, new Build(job, top, new Pool.Mempool(pool.withheld())))
+                    && pool.isLowGas()
+                ? new IssueCommand(number, new Build(job, top, new Pool.Listed(List.of())))
                 : effect),
         s -> {
           // An earlier fault of the rollup's own excuses no later block.
@@ -204,7 +205,7 @@ class GreedyUsersTest {
   @Test
   void theClientsBlockIsNoFallbackIfItHoldsACallOfTheCoordinator() {
     needs(
-        "no call of the coordinator comes from the mempool",
+        "no leg or call of the coordinator comes from the mempool",
         reading(input ->
             input instanceof PayloadRequested call
                 ? new PayloadRequested(call.request(), call.job(), Optional.of(ClientsBlock.PLAIN))

@@ -215,7 +215,8 @@ public final class AnvilClient implements ExecutionClient {
   }
 
   /**
-   * Has anvil mine a block: first the required transactions (the top), then the valid ones of {@code listed} in their order, and of {@code pool} in any order.
+   * Has anvil mine a block: first the required transactions (the top), then the valid ones of
+   * {@code listed} in their order, and of {@code pool} in any order.
    */
   private synchronized BuildResult build(
       BlockAttributes attributes, List<Bytes> top, List<Bytes> listed, List<Bytes> pool) {

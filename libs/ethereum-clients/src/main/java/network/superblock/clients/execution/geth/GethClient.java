@@ -124,8 +124,7 @@ public final class GethClient implements ExecutionClient {
   /** Fetches a block as RLP. One call per transaction could exceed geth's batch limit of 1,000. */
   private EthereumBlock body(Hash32 block) {
     try {
-      return EthereumBlock.decode(
-          Hex.bytes(rpc.call("debug_getRawBlock", block.toString())));
+      return EthereumBlock.decode(Hex.bytes(rpc.call("debug_getRawBlock", block.toString())));
     } catch (MalformedRlpException e) {
       throw new UnavailableException("block %s cannot be read".formatted(block), e);
     }
@@ -181,7 +180,11 @@ public final class GethClient implements ExecutionClient {
 
   private PoolFiller filler(BlockAttributes attributes, List<Bytes> top) {
     return new PoolFiller(
-        rpc, top, DaLimit.NONE, transactions -> lastTrialOrNew(attributes, transactions), this::execute);
+        rpc,
+        top,
+        DaLimit.NONE,
+        transactions -> lastTrialOrNew(attributes, transactions),
+        this::execute);
   }
 
   private BuildResult lastTrialOrNew(BlockAttributes attributes, List<Bytes> transactions) {

@@ -97,8 +97,12 @@ public final class PoolFiller {
     return fill(MempoolSection.of(offered, top, _ -> true), offered.size()).result();
   }
 
-  /** Tops up a block from the mempool, after some senders' transactions were dropped from it. */
-  private Built refill(Built built, MempoolSection pool, Predicate<PoolTransaction> admitted) {
+  /**
+   * Tops up a block from the mempool, after some senders' transactions were dropped from it.
+   * Reports a refill that is too slow, because the block would otherwise stay empty.
+   */
+  private BuildResult refill(
+      Built built, MempoolSection pool, Predicate<PoolTransaction> admitted) {
     // Skip senders that have a transaction in the top, which may have used their nonce or funds.
     var leftOut = new HashSet<>(pool.excluded());
     top.forEach(raw -> TransactionSender.of(raw).ifPresent(leftOut::add));
@@ -109,7 +113,9 @@ public final class PoolFiller {
         return built;
       }
       var second = fill(pool.followedBy(more), more.size());
-      return second.result() instanceof Built fuller ? fuller : built;
+      return second.result() instanceof Built || second.result() instanceof BuildResult.TooSlow
+          ? second.result()
+          : built;
     } catch (UnavailableException | JsonRpcException | MalformedResponseException e) {
       log.warn("the mempool cannot be listed, so the block may not be full: {}", e.getMessage());
       return built;
