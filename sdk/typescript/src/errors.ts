@@ -73,6 +73,21 @@ export class XtBrokenError extends BaseError {
   }
 }
 
+/** An order cannot run, because its nonce is used. The payment may have been made, so do not sign it again. */
+export class NonceUsedError extends BaseError {
+  /** The ID of the order's last xT, if the relayer gave it one. That xT has not run the order. */
+  readonly xtId?: Hash;
+  /** The order whose nonce is used. */
+  readonly signed?: SignedOrder;
+
+  constructor() {
+    super(
+      'This order, or the refused order that it replaces, has already run or was cancelled. Check your balances.',
+      documented('NonceUsedError'),
+    );
+  }
+}
+
 /** A parameter is missing, unknown or malformed. Nothing was signed or sent. */
 export class InvalidInputError extends BaseError {
   /** The parameter's path, such as `calls[0].to`. */

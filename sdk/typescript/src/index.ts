@@ -1,8 +1,8 @@
 export { type SuperblockActions, superblockActions } from './actions.js';
 export { type Binding, type XtTransaction, bindingHash } from './binding.js';
 export {
-  BadResponseError, InvalidInputError, type Reason, RequestFailedError, type Revert, UnsafeAloneError, WaitTimeoutError,
-  WalletError, XtBrokenError, XtFailedError,
+  BadResponseError, InvalidInputError, NonceUsedError, type Reason, RequestFailedError, type Revert, UnsafeAloneError,
+  WaitTimeoutError, WalletError, XtBrokenError, XtFailedError,
 } from './errors.js';
 export type {
   CommittedXt, LegResult, WaitOptions, WatchXtParameters, XtLog, XtProgress, XtState, XtStatus,

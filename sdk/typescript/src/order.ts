@@ -1,16 +1,19 @@
 import {
   type Abi, type Address, BaseError, type Client, type ContractFunctionArgs, type ContractFunctionName,
-  type ContractFunctionReturnType, type Hash, type Hex, type Log, bytesToBigInt, decodeFunctionResult,
+  type ContractFunctionReturnType, type Hash, type Hex, type Log, decodeFunctionResult,
   encodeFunctionData, hashTypedData, isAddress, isAddressEqual, parseEventLogs, zeroAddress,
 } from 'viem';
 import { signTypedData } from 'viem/actions';
 import { allowAccountAccess, allowPermit2 } from './approval.js';
-import { BadResponseError, InvalidInputError, RequestFailedError, WalletError, XtFailedError } from './errors.js';
+import {
+  BadResponseError, InvalidInputError, NonceUsedError, RequestFailedError, WalletError, XtFailedError,
+} from './errors.js';
 import { type CommittedXt, type WaitOptions, checkWaitOptions, waitForXt } from './follow.js';
 import { ordersAbi } from './generated.js';
 import { BackOff, type TimeoutOptions, limited, relayerOf, request } from './http.js';
 import * as check from './input.js';
 import { type Network, getAddresses, rollupClient, timeOf } from './network.js';
+import { isNonceUsed, releaseNonce, reserveNonce, withNextNonce } from './nonce.js';
 import type { Approval } from './permit.js';
 import { requireReceivers } from './receiver.js';
 import { about, submit } from './submit.js';
@@ -222,8 +225,6 @@ async function sign(
   // the user's smart wallet, which looked like an EOA during the first check.
   await requireReceivers(network, payment);
 
-  const nonce = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32)));
-  const permit = { permitted: { token, amount }, nonce, deadline: deadline() };
   const order = {
     app: parameters.address,
     data,
@@ -236,16 +237,19 @@ async function sign(
     feeFromProceeds,
   };
   const witness = { user, ...order, receiveChainId: BigInt(order.receiveChainId) };
-  const typedData = {
-    domain: { name: 'Permit2', chainId, verifyingContract: permit2 },
-    types,
-    primaryType: 'PermitWitnessTransferFrom',
-    message: { ...permit, spender: orders, witness },
-  } as const;
-  signal.throwIfAborted();
-  const signature = await signTypedData(client, { account, ...typedData });
-  await untilSignatureHolds(rollup, { user, permit2, hash: hashTypedData(typedData), signature }, signal);
-  return { chainId, user, permit, order, signature, approval };
+  return withNextNonce(network, { chainId, user }, began, async (nonce) => {
+    const permit = { permitted: { token, amount }, nonce, deadline: deadline() };
+    const typedData = {
+      domain: { name: 'Permit2', chainId, verifyingContract: permit2 },
+      types,
+      primaryType: 'PermitWitnessTransferFrom',
+      message: { ...permit, spender: orders, witness },
+    } as const;
+    signal.throwIfAborted();
+    const signature = await signTypedData(client, { account, ...typedData });
+    await untilSignatureHolds(rollup, { user, permit2, hash: hashTypedData(typedData), signature }, signal);
+    return { chainId, user, permit, order, signature, approval };
+  });
 }
 
 export async function sendOrder(
@@ -259,9 +263,30 @@ export async function sendOrder(
   const signed = 'signed' in parameters ? parameters.signed : await signOrder(client, network, parameters);
   const left = timeout && Math.max(0, Math.ceil(began + timeout - performance.now()));
   try {
-    return { xtId: await submit(relayerOf(network), 'orders', signed, { timeout: left, signal }), signed, abi };
+    return { xtId: await relay(network, signed, abi, { timeout: left, signal }), signed, abi };
   } catch (error) {
-    throw about(explained(error, abi), { signed });
+    throw about(error, { signed });
+  }
+}
+
+/** Posts an order, and returns the ID of its xT. If the relayer refuses it, this finds out whether it can still run. */
+async function relay(
+  network: Network,
+  signed: SignedOrder,
+  abi: Abi | undefined,
+  options: TimeoutOptions,
+  isInDoubt = false,
+): Promise<Hash> {
+  reserveNonce(network, signed);
+  try {
+    return await submit(relayerOf(network), 'orders', signed, options, isInDoubt);
+  } catch (error) {
+    if (!(error instanceof RequestFailedError)) throw error;
+    const refusal = explained(error, abi);
+    const saysUsed = refusal instanceof XtFailedError && refusal.revert?.errorName === 'InvalidNonce';
+    if (saysUsed || await isNonceUsed(network, signed).catch(() => false)) throw new NonceUsedError();
+    if (error.problem !== 'nonce-taken') releaseNonce(network, signed);
+    throw refusal;
   }
 }
 
@@ -275,7 +300,7 @@ export async function waitForOrder(
   checkWaitOptions(parameters);
   const backOff = new BackOff();
   const follow = async (signal: AbortSignal) => {
-    const post = () => submit(relayerOf(network), 'orders', signed, { signal }, true);
+    const post = () => relay(network, signed, abi, { signal }, true);
     for (xtId ??= await post(); ; xtId = await post()) {
       try {
         const xt = await waitForXt(network, { xtId, until, abi, signal });
@@ -289,7 +314,7 @@ export async function waitForOrder(
     }
   };
   return limited(parameters, follow).catch((error) => {
-    throw about(explained(error, abi), { xtId, signed });
+    throw about(error, { xtId, signed });
   });
 }
 

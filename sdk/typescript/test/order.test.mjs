@@ -35,6 +35,7 @@ const rollup = (functions, logs = []) => ({ id: number, method, params }) => {
   if (method !== 'eth_call') {
     return { id: number, ...(method in results ? { result: results[method] } : { error: { code: -32601 } }) };
   }
+  if (params[0].to === addresses.permit2) return { id: number, result: id(0) };
   const { functionName } = decodeFunctionData({ abi: erc20Abi, data: params[0].data });
   return functionName in functions
     ? { id: number, result: encodeFunctionResult({ abi: erc20Abi, functionName, result: functions[functionName] }) }
@@ -189,4 +190,60 @@ test('if the logs are cut, the receipt decides', async (t) => {
   await assert.rejects(client.waitForOrder(order), /does not hold your order/);
   routes[`/rpc/${A}`] = rollup(allowed, [executed(order.signed.permit.nonce)]);
   assert.equal((await client.waitForOrder(order)).returned, '0xcafe');
+});
+
+const wouldFail = problem(422, 'would-fail', { reason: seatTaken });
+const nonceOf = (sent) => sent.body.permit.nonce;
+
+for (const [when, orders] of [
+  ['at once', () => inSequence(wouldFail, { xtId: id(2) })],
+  ['after an abort', () => inSequence({ xtId: id(1) }, wouldFail, { xtId: id(2) })],
+]) {
+  test(`the next order takes the nonce of one that was refused ${when}, so that only one of them can run`, async (t) => {
+    const { client, sentTo } = await relaying(t, allowed, {
+      orders: orders(), [`xts/${id(1)}`]: () => ({ status: 'ABORTED' }),
+    });
+    await assert.rejects(client.sendOrder(parameters).then(client.waitForOrder), { name: 'XtFailedError' });
+    const refused = nonceOf(sentTo('orders')[0]);
+
+    await Promise.all([client.sendOrder(parameters), client.sendOrder(parameters)]);
+    await client.sendOrder(parameters);
+
+    assert.deepEqual(sentTo('orders').slice(-3).map(nonceOf).filter((nonce) => nonce === refused), [refused]);
+  });
+}
+
+test("a refused order's nonce outlasts a declined prompt, but not the order's acceptance", async (t) => {
+  const { client } = await relaying(t, allowed, { orders: inSequence(wouldFail, wouldFail, { xtId: id(1) }) });
+  const { signed } = await client.sendOrder(parameters).catch((error) => error);
+  t.mock.method(client.account, 'signTypedData', () => Promise.reject(new Error('declined')), { times: 1 });
+  await assert.rejects(client.sendOrder(parameters), /declined/);
+
+  const { signed: second } = await client.sendOrder(parameters).catch((error) => error);
+  assert.equal(second.permit.nonce, signed.permit.nonce);
+
+  await client.sendOrder({ signed: second });
+  assert.notEqual((await client.signOrder(parameters)).permit.nonce, signed.permit.nonce);
+});
+
+test('an order that somebody else has run is not reported as one without effect', async (t) => {
+  const { client, routes } = await relaying(t, allowed, {
+    orders: inSequence({ xtId: id(1) }, problem(422, 'deadline-too-near')),
+    [`xts/${id(1)}`]: () => ({ status: 'EXPIRED' }),
+  });
+  const order = await client.sendOrder(parameters);
+  const { nonce } = order.signed.permit;
+  const bitmap = encodeAbiParameters([{ type: 'uint256' }], [1n << (nonce % 256n)]);
+  const others = routes[`/rpc/${A}`];
+  routes[`/rpc/${A}`] = (call) =>
+    (call.params?.[0]?.to === addresses.permit2 ? { id: call.id, result: bitmap } : others(call));
+
+  await assert.rejects(client.waitForOrder(order), { name: 'NonceUsedError', signed: order.signed });
+  assert.notEqual((await client.signOrder(parameters)).permit.nonce, nonce);
+});
+
+test("the relayer's word that a nonce is used counts while the rollup cannot confirm it", async (t) => {
+  const reason = { chains: [A], revertData: '0x756688fe' };
+  const { client } = await relaying(t, allowed, { orders: () => problem(422, 'would-fail', { reason }) });
+  await assert.rejects(client.sendOrder(parameters), { name: 'NonceUsedError' });
 });
