@@ -69,7 +69,8 @@ export type WatchXtParameters = {
 };
 
 export function checkWaitOptions({ until, timeout }: WaitOptions) {
-  check.optional(check.rule((status) => PROGRESS.includes(status), `one of ${PROGRESS.join(', ')}`))(until, 'until');
+  const isProgress = (status: unknown) => PROGRESS.some((step) => step === status);
+  check.optional(check.rule(isProgress, `one of ${PROGRESS.join(', ')}`))(until, 'until');
   check.timeoutFields.timeout(timeout, 'timeout');
 }
 

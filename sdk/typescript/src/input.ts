@@ -4,10 +4,10 @@ import {
 import { InvalidInputError } from './errors.js';
 
 /** Throws `InvalidInputError` if a value is not valid for the named field. */
-export type Check = (value: any, field: string) => void;
+export type Check = (value: unknown, field: string) => void;
 
 /** Creates the check of a required field. */
-export function rule(isValid: (value: any) => boolean, expected: string): Check {
+export function rule(isValid: (value: unknown) => boolean, expected: string): Check {
   return (value, field) => {
     if (value === undefined) throw new InvalidInputError(field, 'is missing');
     if (!isValid(value)) throw new InvalidInputError(field, `must be ${expected}, but is ${shown(value)}`);
@@ -21,7 +21,7 @@ export function optional(check: Check): Check {
 export function listOf(check: Check): Check {
   return (items, field) => {
     list(items, field);
-    for (const [index, item] of items.entries()) check(item, `${field}[${index}]`);
+    for (const [index, item] of (items as unknown[]).entries()) check(item, `${field}[${index}]`);
   };
 }
 
@@ -29,16 +29,17 @@ export function listOf(check: Check): Check {
 export function fields(checks: Record<string, Check>): Check {
   return (value, field) => {
     object(value, field || 'parameters');
+    const given = value as Record<string, unknown>;
     const pathOf = (name: string) => (field ? `${field}.${name}` : name);
-    const unknown = Object.keys(value).find((name) => value[name] !== undefined && !Object.hasOwn(checks, name));
+    const unknown = Object.keys(given).find((name) => given[name] !== undefined && !Object.hasOwn(checks, name));
     if (unknown) {
       throw new InvalidInputError(pathOf(unknown), `is not a known field. Use ${Object.keys(checks).join(', ')}`);
     }
-    for (const [name, check] of Object.entries(checks)) check(value[name], pathOf(name));
+    for (const [name, check] of Object.entries(checks)) check(given[name], pathOf(name));
   };
 }
 
-const isWhole = (value: any) => Number.isSafeInteger(value) && value >= 0;
+const isWhole = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0;
 const object = rule((value) => typeof value === 'object' && value !== null, 'an object');
 
 export const list = rule(Array.isArray, 'a list');
@@ -46,7 +47,7 @@ export const boolean = rule((value) => typeof value === 'boolean', 'true or fals
 export const count = rule(isWhole, 'a whole number');
 export const chainId = rule((value) => isWhole(value) && value > 0, 'a chain ID, as a number');
 export const hash = rule((value) => typeof value === 'string' && isHash(value), '0x and 64 hex digits');
-export const hex = rule((value) => /^0x([0-9a-fA-F]{2})*$/.test(value), '0x and an even number of hex digits');
+export const hex = rule((value) => /^0x([0-9a-fA-F]{2})*$/.test(`${value}`), '0x and an even number of hex digits');
 export const address = rule(
   (value) => typeof value === 'string' && isAddress(value),
   'an address, in lower case or with a valid EIP-55 checksum',
@@ -60,7 +61,7 @@ export const deadline = rule((value) => isWhole(value) && value < 1e10, 'a whole
 
 export const timeoutFields = {
   timeout: optional(rule((value) => typeof value === 'number' && value >= 0, 'a number of milliseconds')),
-  signal: optional(rule((value) => typeof value?.aborted === 'boolean', 'an AbortSignal')),
+  signal: optional(rule((value) => typeof (value as AbortSignal | null)?.aborted === 'boolean', 'an AbortSignal')),
 };
 
 /** Refuses a number that JavaScript has rounded, at any depth. viem checks the rest when it encodes the arguments. */

@@ -296,7 +296,7 @@ export async function waitForOrder(
 ): Promise<CommittedOrder> {
   const { signed, abi, until } = parameters;
   let { xtId } = parameters;
-  check.rule((order) => typeof order?.signature === 'string', 'a signed order')(signed, 'signed');
+  check.rule(() => typeof signed?.signature === 'string', 'a signed order')(signed, 'signed');
   checkWaitOptions(parameters);
   const backOff = new BackOff();
   const follow = async (signal: AbortSignal) => {

@@ -107,7 +107,8 @@ const checkContractCall = check.fields({
   amount: check.optional(check.amount),
 });
 
-const checkCalls = check.listOf((call, field) => {
+const checkCalls = check.listOf((given, field) => {
+  const call = given as { value?: unknown; reserve?: unknown } | undefined;
   if (call?.value !== undefined) {
     throw new InvalidInputError(`${field}.value`, 'has no effect in a route. Set `token: zeroAddress` and `amount`');
   }

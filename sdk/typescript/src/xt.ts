@@ -106,8 +106,9 @@ const callFields = check.fields({
   maxPriorityFeePerGas: check.optional(check.amount),
 });
 
-const checkCall: check.Check = (call, field) => {
-  callFields(call, field);
+const checkCall: check.Check = (given, field) => {
+  callFields(given, field);
+  const call = given as { to?: Address; address?: Address; data?: Hex };
   // A transaction without a recipient creates a contract, which keeps the transaction's ether.
   const createsContract = !('to' in call) && (call.data ?? '0x') !== '0x';
   if (call.address !== undefined && call.address.toLowerCase() !== call.to?.toLowerCase()) {
