@@ -380,7 +380,9 @@ class ServicesTest {
         .contains("BAD  clock of slot-service cannot be read")
         .contains("ok   L1 " + url() + " block 5")
         .contains("ok   " + file + " is the key of 0x")
-        .contains("BAD  " + directory + "/none is not a signing key");
+        .contains("BAD  " + directory + "/none is not a signing key")
+        .contains("there is no such file")
+        .doesNotContain("keys generate");
     assertThat(doctor.out().lastIndexOf("BAD  ")).isLessThan(doctor.out().indexOf("ok   "));
     assertThat(Terminal.run("doctor", "--url", url(), "--key", file).lines())
         .filteredOn(line -> line.startsWith("ok "))

@@ -172,10 +172,7 @@ final class Doctor {
           ? Finding.bad(file.toString(), "is not private", "chmod 600 " + file)
           : Finding.good(file.toString(), "is the key of " + address);
     } catch (IOException | IllegalArgumentException e) {
-      return Finding.bad(
-          file.toString(),
-          "is not a signing key",
-          "restore it from your backup. A new key from superblock keys generate must be registered first");
+      return Finding.bad(file.toString(), "is not a signing key", String.valueOf(e.getMessage()));
     }
   }
 }
