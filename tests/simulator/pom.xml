@@ -42,5 +42,10 @@
       <groupId>network.superblock</groupId>
       <artifactId>superblock-service</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -1,6 +1,7 @@
 package network.superblock.simulator.queue;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
 
 import java.math.BigInteger;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.settlement.ChainPair;
@@ -52,9 +54,10 @@ import network.superblock.xtqueue.domain.status.XtStatus;
 
 /**
  * Stands in for the queue's tables in Postgres. Like the service, it hands the applier only the
- * rows that a batch names, so a key that a batch forgets shows here too.
+ * rows that a batch names, so a key that a batch forgets shows here too. {@code
+ * QueueStoreContractIT} checks that both behave alike.
  */
-final class MemoryQueueStore implements OfferScheduler.Store {
+final class MemoryQueueStore implements QueueTables {
 
   private static final Comparator<Row> BY_RANK =
       Comparator.<Row>comparingLong(row -> row.rank).thenComparingLong(row -> row.entry.seq());
@@ -67,6 +70,9 @@ final class MemoryQueueStore implements OfferScheduler.Store {
 
     XtEntry entry;
     boolean covered;
+
+    /** Whether the xT has lost its priority, and is checked again once it is no longer offered. */
+    boolean heldBack;
 
     Row(
         XtRequest request,
@@ -114,7 +120,8 @@ final class MemoryQueueStore implements OfferScheduler.Store {
   private Set<ChainPair> suspended = Set.of();
   private OpenSlot openSlot = new OpenSlot(new Slot(0), new TreeSet<>());
 
-  void grant(Map<ReputationBook.Key, Reputation> earned) {
+  @Override
+  public void grant(Map<ReputationBook.Key, Reputation> earned) {
     granted = earned;
     reputations = new ReputationBook(earned);
   }
@@ -133,7 +140,8 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     trustsAll = true;
   }
 
-  OpenSlot openSlot() {
+  @Override
+  public OpenSlot openSlot() {
     return openSlot;
   }
 
@@ -143,8 +151,15 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     return statuses;
   }
 
+  @Override
+  public Map<XtId, String> statusNames() {
+    return xts.values().stream()
+        .collect(toMap(row -> row.entry.id(), row -> row.entry.status().statusName().name()));
+  }
+
   /** Queues an xT, unless it is known. No xT waits for a nonce here. */
-  void admit(
+  @Override
+  public void admit(
       XtRequest xt,
       List<Address> signers,
       CallerName caller,
@@ -183,7 +198,8 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     }
   }
 
-  void cancel(XtId id, Instant now) {
+  @Override
+  public void cancel(XtId id, Instant now) {
     var row = xts.get(id);
     if (row != null) {
       var xt = row.entry;
@@ -195,13 +211,16 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     }
   }
 
-  void expire(Instant now) {
+  @Override
+  public void expire(Instant now) {
     var expired = entries(row -> row.isCandidate() && row.isExpiredAt(now));
     apply(expired, new XtEvent.ExpiryPassed(false), now);
   }
 
-  /** Stores the effects of a batch, and returns the xTs that have changed. */
-  List<XtEventApplier.XtChange> update(RecordBatch batch, List<SlotRecord> records) {
+  @Override
+  public List<XtEventApplier.XtChange> update(ProtocolMessage message, Instant now) {
+    var batch = new RecordBatch();
+    batch.add(message, now);
     var affectedSuperblocks =
         superblocks.values().stream()
             .filter(each ->
@@ -209,13 +228,15 @@ final class MemoryQueueStore implements OfferScheduler.Store {
                     || !batch.finalized.isEmpty()
                     || (each.built() && isVoid(each.number(), batch)))
             .toList();
+    var affected =
+        entries(row ->
+            isAffected(row.entry, batch)
+                || (!batch.finalized.isEmpty()
+                    && row.entry.status() instanceof XtStatus.Published));
     var update =
         new XtEventApplier(
                 lifecycle,
-                entries(row ->
-                    isAffected(row.entry, batch)
-                        || (!batch.finalized.isEmpty()
-                            && row.entry.status() instanceof XtStatus.Published)),
+                affected,
                 affectedSuperblocks,
                 inclusions.stream()
                     .filter(
@@ -224,12 +245,13 @@ final class MemoryQueueStore implements OfferScheduler.Store {
             .with(finality.values());
     openSlot = batch.openedSlot().orElse(openSlot);
     suspended = batch.openedSlot().map(_ -> batch.suspended()).orElse(suspended);
-    for (var record : records) {
-      if (record instanceof SlotRecord.StartSc(var instance, _)) {
-        openSlot = new OpenSlot(openSlot.slot(), openSlot.chains(), instance.sequence().next());
-      }
+    if (message instanceof SlotRecord.StartSc(var instance, _)) {
+      openSlot = new OpenSlot(openSlot.slot(), openSlot.chains(), instance.sequence().next());
     }
-    return save(update.on(batch));
+    var changes = save(update.on(batch));
+    // A new block alone is no change. Postgres reads an xT's blocks from the inclusions instead.
+    affected.forEach(xt -> row(xt.id()).entry = update.entry(xt.id()));
+    return changes;
   }
 
   @Override
@@ -270,7 +292,8 @@ final class MemoryQueueStore implements OfferScheduler.Store {
 
   @Override
   public List<WindowXt> mark(List<XtId> ids, Slot slot) {
-    var rows = ids.stream().map(this::row).filter(Row::isCandidate).sorted(BY_RANK).toList();
+    var rows =
+        ids.stream().distinct().map(this::row).filter(Row::isCandidate).sorted(BY_RANK).toList();
     rows.forEach(row -> row.mark(Optional.of(slot)));
     return rows.stream().map(this::inWindow).toList();
   }
@@ -309,10 +332,19 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     for (var change : changes) {
       var row = row(change.after().id());
       row.entry = change.after();
-      if (ReputationBook.needsNewCheck(change) && !row.entry.isLeaving()) {
-        row.covered = cover(row.signed);
+      if (ReputationBook.needsNewCheck(change)) {
+        row.heldBack = true;
+        row.covered = false;
       }
     }
+    changes.stream()
+        .map(change -> row(change.after().id()))
+        .filter(row -> row.heldBack && row.isCandidate())
+        .sorted(BY_RANK)
+        .forEachOrdered(row -> {
+          row.heldBack = false;
+          row.covered = cover(row.signed);
+        });
     update
         .rewoundTo()
         .forEach((chain, head) ->

@@ -298,7 +298,7 @@ public final class XtQueue {
       if (!batch.isEmpty()) {
         var records =
             message instanceof SlotRecord record ? List.of(record) : List.<SlotRecord>of();
-        offers.applied(records, store.update(batch, records), process.now());
+        offers.applied(records, store.update(message, at), process.now());
         refill();
       }
     }
