@@ -27,6 +27,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.Signature;
 import network.superblock.protocol.Redaction;
+import network.superblock.protocol.StoredFormat;
 import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.XtId;
 import org.apache.kafka.common.KafkaException;
@@ -45,7 +46,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    version = "superblock 0.2.0",
+    version = "superblock " + StoredFormat.RELEASE,
     description =
         "Runs, inspects and controls a network for atomic cross-rollup transactions (xTs).",
     exitCodeListHeading = "%nExit codes:%n",
