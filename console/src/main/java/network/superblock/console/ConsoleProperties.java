@@ -56,7 +56,7 @@ public record ConsoleProperties(
       if (explorer != null && !isWebAddress(explorer)) {
         throw new IllegalArgumentException(
             "console.sequencers[].explorer must be http(s)://host, and may have a path: "
-                + Redaction.ofUrl(explorer));
+                + Redaction.ofUrl(explorer.toString()));
       }
     }
 
@@ -121,7 +121,9 @@ public record ConsoleProperties(
     }
     if (!isWebAddress(address) || address.getRawPath().length() > 1) {
       throw new IllegalArgumentException(
-          setting + " must be http(s)://host:port and nothing more: " + Redaction.ofUrl(address));
+          setting
+              + " must be http(s)://host:port and nothing more: "
+              + Redaction.ofUrl(address.toString()));
     }
   }
 

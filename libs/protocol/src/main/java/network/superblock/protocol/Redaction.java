@@ -1,6 +1,5 @@
 package network.superblock.protocol;
 
-import java.net.URI;
 import java.util.regex.Pattern;
 
 /**
@@ -28,12 +27,10 @@ public final class Redaction {
 
   private Redaction() {}
 
-  /** Returns a URL's scheme, host and port, followed by "/..." if it has a path or a query. */
-  public static String ofUrl(URI url) {
-    return ofUrl(url.toString());
-  }
-
-  /** Redacts a URL that may be malformed. Text that has no scheme is hidden entirely. */
+  /**
+   * Returns a URL's scheme, host and port, followed by "/..." if it has a path or a query. The URL
+   * may be malformed, and text that has no scheme is hidden entirely.
+   */
   public static String ofUrl(String url) {
     var parts = URL.matcher(url);
     return parts.matches() ? parts.group(1) + hostsOf(parts.group(2)) : HIDDEN;

@@ -108,7 +108,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     if (!hasWarned) {
       log.warn(
           "the schedule at {} is not followed: {}",
-          Redaction.ofUrl(source.address()),
+          Redaction.ofUrl(source.address().toString()),
           Redaction.ofText(String.valueOf(failure.getMessage())));
     }
     hasWarned = true;
@@ -133,7 +133,8 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
 
   private void followed() {
     if (hasWarned) {
-      log.info("the schedule at {} is followed again", Redaction.ofUrl(source.address()));
+      log.info(
+          "the schedule at {} is followed again", Redaction.ofUrl(source.address().toString()));
     }
     hasWarned = false;
   }

@@ -25,7 +25,7 @@ public record ScheduleSource(
     if (address.getHost() == null || !address.getScheme().matches("https?")) {
       throw new IllegalArgumentException(
           "a schedule is read from an http(s) address with a host, not from "
-              + Redaction.ofUrl(address));
+              + Redaction.ofUrl(address.toString()));
     }
     // The JDK's HTTP client would silently ignore credentials in the URL.
     if (address.getUserInfo() != null) {

@@ -108,6 +108,6 @@ final class RemoteSigner implements Signer {
    */
   private UnavailableException unavailable(String what) {
     return new UnavailableException(
-        "the signer at " + Redaction.ofUrl(properties.url()) + " " + what);
+        "the signer at " + Redaction.ofUrl(properties.url().toString()) + " " + what);
   }
 }
