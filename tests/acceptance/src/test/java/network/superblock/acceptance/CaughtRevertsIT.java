@@ -89,26 +89,7 @@ class CaughtRevertsIT {
   void anXtThatLacksTheViewIsRefusedEvenIfReputationLetsItSkipTheSoloSimulation()
       throws SQLException {
     Reputations.grant(network, List.of(OWNER.address()));
-    var onA =
-        DevKey.unsigned(
-            network.rollup(A).nextNonce(OWNER),
-            Optional.of(Multicall3.ADDRESS),
-            readAndPost(byView),
-            500_000);
-    var onB =
-        DevKey.unsigned(
-            network.rollup(B).nextNonce(OWNER),
-            Optional.of(ROUTER),
-            CallRouterContract.serve(List.of(A)),
-            500_000);
-    var xt =
-        network.submit(
-            network
-                .demos()
-                .newXt()
-                .add(A, OWNER.signingKey(), onA)
-                .add(B, OWNER.signingKey(), onB)
-                .sign());
+    var xt = network.submitUnprepared(OWNER, Multicall3.ADDRESS, readAndPost(byView));
 
     var reason = requireNonNull(network.waitFor(xt, StatusName.ABORTED).reason());
 

@@ -84,26 +84,7 @@ class ReceiversIT {
   @Test
   void anXtThatGoesStraightIntoABundleIsRefusedToo() throws SQLException {
     Reputations.grant(network, List.of(OWNER.address()));
-    var onA =
-        DevKey.unsigned(
-            network.rollup(A).nextNonce(OWNER),
-            Optional.of(token.on(A)),
-            TokenPair.transferTo(B, safe, 1),
-            500_000);
-    var onB =
-        DevKey.unsigned(
-            network.rollup(B).nextNonce(OWNER),
-            Optional.of(ROUTER),
-            CallRouterContract.serve(List.of(A)),
-            500_000);
-    var xt =
-        network.submit(
-            network
-                .demos()
-                .newXt()
-                .add(A, OWNER.signingKey(), onA)
-                .add(B, OWNER.signingKey(), onB)
-                .sign());
+    var xt = network.submitUnprepared(OWNER, token.on(A), TokenPair.transferTo(B, safe, 1));
 
     assertLost(requireNonNull(network.waitFor(xt, StatusName.ABORTED).reason()), safe, ONLY_ON_A);
   }

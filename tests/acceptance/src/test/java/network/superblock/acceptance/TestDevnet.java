@@ -26,6 +26,7 @@ import network.superblock.client.SlotApi;
 import network.superblock.client.SuperblockApi;
 import network.superblock.client.SuperblockClient;
 import network.superblock.client.XtSigner;
+import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.node.NodeClient;
@@ -225,6 +226,16 @@ public class TestDevnet implements AutoCloseable {
     assertThat(response.getStatusCode().value()).as("%s", response).isEqualTo(202);
     assertThat(response.getBody()).isEqualTo(new StatusResponse(xt.id(), QUEUED));
     return xt.id();
+  }
+
+  /** Submits a call on A and the router's {@code serve} on B, without a {@code prepare}. */
+  XtId submitUnprepared(DevKey user, Address to, Bytes input) {
+    var router = CallRouterContract.address(ChainSetup.ON_ROLLUPS.mailbox());
+    var serve = CallRouterContract.serve(List.of(A));
+    var onA = DevKey.unsigned(rollup(A).nextNonce(user), Optional.of(to), input, 500_000);
+    var onB = DevKey.unsigned(rollup(B).nextNonce(user), Optional.of(router), serve, 500_000);
+    return submit(
+        demos.newXt().add(A, user.signingKey(), onA).add(B, user.signingKey(), onB).sign());
   }
 
   /** The queue reads the registry by itself, so it may be the last to learn of a new rollup. */
