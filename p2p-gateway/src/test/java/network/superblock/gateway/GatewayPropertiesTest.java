@@ -29,9 +29,9 @@ class GatewayPropertiesTest {
       value = {
         "slot-seconds | 12 | chain 5 of gateway.chains needs either signers or a schedule",
         "signers | " + SIGNER + " | chain 5 of gateway.chains needs a genesis",
-        "signers | 0x12 | an address has 20 bytes",
+        "signers | 0x12 | an address is 0x and 40 hex digits",
         "schedule | https://me:secret@host/schedule | must not hold a password",
-        "schedule | host/schedule | an http(s) address such as https://host/schedule",
+        "schedule | host/schedule | an http(s) address with a host",
       })
   void whatIsWrongIsNamed(String name, String value, String complaint) {
     assertThatThrownBy(() -> bind(Map.of(name, value))).rootCause().hasMessageContaining(complaint);

@@ -17,7 +17,7 @@ class XtSimulatorTest {
 
   @SuppressWarnings("NullAway") // No simulation of this test reaches a planning node.
   private final XtSimulator simulator =
-      new XtSimulator(null, Optional.of(new XtSimulator.Timeouts(LIMIT, LIMIT, LIMIT)));
+      new XtSimulator(null, null, Optional.of(new XtSimulator.Timeouts(LIMIT, LIMIT, LIMIT)));
 
   @Test
   void aUserWhoGetsNoPermitInTimeIsToldToComeBack() {

@@ -196,7 +196,7 @@ class TailIT {
     Files.writeString(file, "security.protocol=PLAINTEXT\n");
     assertThat(tail("--kafka-config", file.toString()).lines()).hasSize(4);
     var missing = Terminal.run("tail", topic, "--kafka", broker, "--kafka-config", "/nowhere");
-    assertThat(missing.err()).contains("/nowhere cannot be read");
+    assertThat(missing.err()).contains("/nowhere: there is no such file");
   }
 
   @Test
