@@ -84,12 +84,15 @@ final class BlockProduction {
 
   /**
    * Builds the next block by this rule, once it is closed to further bundles. A change of the rule
-   * restarts the build.
+   * restarts the build, unless the block has no mempool section: that is safe, and a restart could
+   * make it late.
    *
    * @param legs the transactions of undecided xTs, which the block must not take from the mempool
    */
   void follow(MempoolRule wanted, SortedSet<Bytes> legs, Instant now) {
-    var isCurrent = !(stage instanceof NotStarted) && (hasFallenBack || wanted.equals(rule));
+    var staysClosed = rule instanceof MempoolRule.Closed && !(wanted instanceof MempoolRule.Replay);
+    var isCurrent =
+        !(stage instanceof NotStarted) && (hasFallenBack || staysClosed || wanted.equals(rule));
     if (isCurrent || next.attributes().isEmpty() || next.open().isPresent()) {
       return;
     }
