@@ -52,6 +52,11 @@ public final class ExecutionClient {
   private final Set<Bytes> mempool = new LinkedHashSet<>();
   private final Set<Bytes> slow = new LinkedHashSet<>();
   private Optional<Bytes> leaked = Optional.empty();
+
+  /** The number of builds for which the slow sender was last skipped. */
+  private long penalty = 1;
+
+  private long buildsToSkip;
   private ExecutedBlock head;
   private BlockExecution.Mode mode = BlockExecution.Mode.BLOCK;
   private boolean acceptsAnything;
@@ -123,6 +128,7 @@ public final class ExecutionClient {
   boolean isTooSlow(ClientCommand command) {
     return command instanceof ClientCommand.Build(_, _, Pool.Mempool pool)
         && !pool.isLowGas()
+        && buildsToSkip == 0
         && slow.stream()
             .map(transactions::read)
             .anyMatch(it -> it.nonce() == head.after().account(it.sender()).nonce());
@@ -169,9 +175,13 @@ public final class ExecutionClient {
   /** The immediate response of a healthy client. */
   public CommandResponse respond(ClientCommand command) {
     return switch (command) {
-      case ClientCommand.Build _ when isTooSlow(command) -> new CommandResponse.TooSlow();
-      case ClientCommand.Build(var attributes, var top, var pool) ->
-          attributes.parent().equals(head.ref()) ? build(attributes, top, pool) : headIs();
+      case ClientCommand.Build _ when isTooSlow(command) -> timeOut();
+      case ClientCommand.Build(var attributes, var top, var pool) -> {
+        if (buildsToSkip > 0 && pool instanceof Pool.Mempool section && !section.isLowGas()) {
+          buildsToSkip--;
+        }
+        yield attributes.parent().equals(head.ref()) ? build(attributes, top, pool) : headIs();
+      }
       case ClientCommand.Repeat again ->
           again.attributes().parent().equals(head.ref()) ? repeat(again) : headIs();
       case ClientCommand.Trace(var block) ->
@@ -183,6 +193,18 @@ public final class ExecutionClient {
                   found -> new CommandResponse.BlockRead(found.built(), found.xts()))
               .orElse(new CommandResponse.NoBlock());
     };
+  }
+
+  /**
+   * Models the sequencer's {@code SlowTransactions}. While a bound transaction keeps the client's
+   * own block from mining a slow one, the slow sender is skipped for ever more builds.
+   */
+  private CommandResponse timeOut() {
+    if (mempool.stream().anyMatch(transactions::isBound)) {
+      penalty *= 4;
+      buildsToSkip = penalty;
+    }
+    return new CommandResponse.TooSlow();
   }
 
   /** Follows a fork choice of op-node. */

@@ -122,7 +122,12 @@ public final class Invariants {
   /** A client has lost these blocks by itself. */
   public void lost(List<Hash32> hashes) {
     sentBlocks.lost(hashes);
-    hashes.forEach(hash -> kept.excuse(blocks.of(hash).chain()));
+    hashes.forEach(hash -> mayLoseUnsent(blocks.of(hash).chain()));
+  }
+
+  /** A client may lose blocks that were never sent, which nobody can restore. */
+  public void mayLoseUnsent(ChainId chain) {
+    kept.excuse(chain);
   }
 
   /** A fault of the rollup's own may delay its blocks until then. */
