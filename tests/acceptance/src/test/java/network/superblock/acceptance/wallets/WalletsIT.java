@@ -152,7 +152,7 @@ abstract class WalletsIT {
         {"legs": [{"chainId": %s, "calls": [{"to": "%s", "data": "0x%s"}]},
                   {"chainId": %s, "calls": [{"to": "%s", "value": "1"}]}]}\
         """
-            .formatted(A, contract, "00".repeat(100), B, contract);
+            .formatted(A, contract, "00".repeat(100), B, Accounts.user(8).address());
 
     assertThat(send(Exit.NO, user, calls)).contains("could also run alone", "Nothing was signed");
     assertThat(send(Exit.OK, user, calls, "--allow-unsafe-alone")).contains("blocks");
