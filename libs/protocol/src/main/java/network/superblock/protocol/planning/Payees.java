@@ -21,7 +21,7 @@ public record Payees(List<Payee> paid, List<Address> executorProxies) {
   /** An account that a leg pays. */
   public record Payee(Address account, Kind kind) {}
 
-  /** What a paid account is on the rollup that pays it, once the leg has run. */
+  /** The kind of a paid account on the paying rollup, once the leg has run. */
   public enum Kind {
     /** A precompile, or the zero address if it gets ether. */
     RESERVED_ADDRESS,

@@ -15,7 +15,7 @@ import network.superblock.xtqueue.domain.scheduler.OfferScheduler;
 import network.superblock.xtqueue.domain.status.OpenSlot;
 import network.superblock.xtqueue.domain.status.XtEventApplier;
 
-/** What the queue's leader does with its tables, in memory or in Postgres. */
+/** The operations of the queue's leader on its tables, in memory or in Postgres. */
 interface QueueTables extends OfferScheduler.Store {
 
   /** Gives signers the reputation that they have earned before. Call it before any xT. */
