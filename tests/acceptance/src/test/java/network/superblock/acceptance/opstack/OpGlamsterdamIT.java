@@ -3,7 +3,6 @@ package network.superblock.acceptance.opstack;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,27 +29,35 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class OpGlamsterdamIT {
 
-  /** A rollup adopts no L1 origin from the future, so the fork must come in real time. */
-  private static final Duration FORK_AFTER = Duration.ofSeconds(210);
-
   private final List<XtId> sent = new ArrayList<>();
 
+  /**
+   * A rollup adopts no L1 origin from the future, so the fork must come in real time. If a machine
+   * needs longer than that to start the network, it starts another one with a later fork.
+   */
   @Test
   void xtsCommitAndFinalizeAcrossTheFork(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path data) {
-    var fork = Instant.now().plus(FORK_AFTER);
-    try (var network = OpDevnet.startIn(data, options -> options.l1OnGeth(fork))) {
-      assertThat(minesAnXtAfterTheFork(network)).as("the first xT follows the fork").isFalse();
-      System.out.println("The fork comes in " + Duration.between(Instant.now(), fork));
-
-      Await.within(FORK_AFTER.plus(LIMIT)).until(() -> minesAnXtAfterTheFork(network));
-
-      var payee = DevKey.named("paid after Glamsterdam").address();
-      network.chain(A).deposit(payee, Wei.of(7), 100_000, Bytes.EMPTY);
-      sent.forEach(network::finalized);
-      Await.within(LIMIT).until(() -> network.client(A).balance(payee), Wei.of(7)::equals);
-      network.assertL1GivesTheSameChain(A);
-      OpDevnet.command(0, "doctor --wait 1m --url " + network.devnet().endpoints().console());
+    for (var lead = Duration.ofMinutes(2); ; lead = lead.multipliedBy(2)) {
+      var fork = Instant.now().plus(lead);
+      var folder = data.resolve(lead.toString());
+      try (var network = OpDevnet.startIn(folder, options -> options.l1OnGeth(fork))) {
+        sent.clear();
+        if (!minesAnXtAfterTheFork(network)) {
+          Await.within(lead.plus(LIMIT)).until(() -> minesAnXtAfterTheFork(network));
+          assertFinalAndDerivable(network);
+          return;
+        }
+      }
     }
+  }
+
+  private void assertFinalAndDerivable(OpDevnet network) {
+    var payee = DevKey.named("paid after Glamsterdam").address();
+    network.chain(A).deposit(payee, Wei.of(7), 100_000, Bytes.EMPTY);
+    sent.forEach(network::finalized);
+    Await.within(LIMIT).until(() -> network.client(A).balance(payee), Wei.of(7)::equals);
+    network.assertL1GivesTheSameChain(A);
+    OpDevnet.command(0, "doctor --wait 1m --url " + network.devnet().endpoints().console());
   }
 
   /** Runs an xT, and returns true if the L1 origins of both its blocks have Glamsterdam's rules. */
