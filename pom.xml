@@ -410,11 +410,6 @@
       </dependency>
       <dependency>
         <groupId>io.github.resilience4j</groupId>
-        <artifactId>resilience4j-bulkhead</artifactId>
-        <version>${resilience4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.github.resilience4j</groupId>
         <artifactId>resilience4j-spring-boot4</artifactId>
         <version>${resilience4j.version}</version>
       </dependency>
