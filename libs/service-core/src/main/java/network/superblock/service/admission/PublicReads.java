@@ -16,12 +16,14 @@ import reactor.core.publisher.Sinks;
 /** Lets callers take turns at reading a service's database. */
 final class PublicReads {
 
-  private static final int CONCURRENCY = 4;
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
   private final FairCalls calls =
       FairCalls.withShortQueue(
-          "public-read", CONCURRENCY, Admission.STREAMS, ChronoUnit.FOREVER.getDuration());
+          "public-read",
+          ReadQueue.CONCURRENCY,
+          Admission.STREAMS,
+          ChronoUnit.FOREVER.getDuration());
 
   /**
    * Handles a request when its caller's turn has come. The turn ends when the response begins, so

@@ -9,6 +9,9 @@ import reactor.core.publisher.Mono;
  */
 public interface ReadQueue {
 
+  /** How many public reads run at once. Each has a database connection. */
+  int CONCURRENCY = 4;
+
   /** Queues a blocking read. Fails with a {@link ProblemException} if its turn does not come. */
   <T> Mono<T> run(Callable<T> read);
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
+import network.superblock.service.http.ReadQueue;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -30,7 +31,7 @@ import reactor.util.retry.Retry;
  */
 public final class ReadPool {
 
-  static final int SIZE = 4;
+  static final int SIZE = ReadQueue.CONCURRENCY;
   private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Duration ACQUIRE_TIMEOUT = Duration.ofSeconds(4);
