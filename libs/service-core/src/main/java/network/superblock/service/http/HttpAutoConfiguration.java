@@ -60,6 +60,11 @@ public class HttpAutoConfiguration {
     return new SlowReaders(64 << 20, Duration.ofSeconds(30));
   }
 
+  @Bean
+  IdleConnections idleConnections() {
+    return new IdleConnections(4_096);
+  }
+
   /**
    * Tells proxies not to buffer event streams. nginx would keep a stream's events until they fill
    * its buffer.
