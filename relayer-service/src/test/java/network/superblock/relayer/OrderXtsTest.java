@@ -107,6 +107,6 @@ class OrderXtsTest {
     }
     var hash = XtBinding.of(new NetworkId("test"), deadline, all).hash();
     var binding = new PreparedXt.Binding("test", hash, deadline.getEpochSecond());
-    return new PreparedXt(true, null, binding, legs, unsafeAlone);
+    return new PreparedXt(true, null, binding, legs, unsafeAlone, null, null);
   }
 }

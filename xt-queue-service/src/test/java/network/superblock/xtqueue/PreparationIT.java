@@ -12,8 +12,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import network.superblock.api.ApiJson;
 import network.superblock.api.Problem;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.PreparedTransaction;
@@ -21,6 +23,7 @@ import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.api.xt.XtQuote;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.XtSigner;
 import network.superblock.contracts.BridgeContract;
@@ -62,6 +65,11 @@ class PreparationIT {
   private static final String PATH = "/api/v1/xts/prepare";
   private static final long USED = 50_000;
   private static final long BASE_FEE = 1_000;
+  private static final Address APP = Address.fromHex("a9".repeat(20));
+  private static final Address ROUTER = CallRouterContract.address(TestNetwork.MAILBOX);
+  private static final MailboxMessage CALL =
+      new MailboxMessage(
+          new MailboxHeader(A, B, ROUTER, ROUTER, Hash32.ZERO, Bytes.EMPTY), Bytes.of((byte) 0));
   private static final SimulatedLeg REVERTED =
       new SimulatedLeg(
           new SimulationResult.Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "no")),
@@ -203,13 +211,15 @@ class PreparationIT {
     onB.knowsSenders(7, Long.MAX_VALUE);
     var own = callOf(other, null);
 
-    var legs = requireNonNull(prepare(request(List.of(own, own), own)).legs());
-
-    // The waiting xT has the nonce 1.
-    assertThat(legs)
-        .flatMap(PreparedXt.PreparedLeg::transactions)
-        .map(PreparedTransaction::nonce)
-        .containsExactly(0L, 2L, 7L);
+    // The waiting xT has the nonce 1, so the gap before it has room for one transaction.
+    assertThat(noncesOf(prepare(request(List.of(own), own)))).containsExactly(0L, 7L);
+    assertThat(requireNonNull(prepare(request(List.of(own, own), own)).reason()).detail())
+        .contains("nonce 1 of " + other.address(), "fill the gap from nonce 0");
+    assertThat(noncesOf(prepare(request(List.of(withNonce(own, 0), own), own))))
+        .containsExactly(0L, 1L, 7L);
+    var apart = List.of(withNonce(own, 2), withNonce(own, 5));
+    assertThat(requireNonNull(prepare(request(apart, own)).reason()).detail())
+        .contains("follows nonce 2 with 5");
 
     // Now the xT is next, and only the sequencer knows of the transactions behind it.
     onA.knowsSenders(1, Long.MAX_VALUE);
@@ -313,32 +323,140 @@ class PreparationIT {
 
   @Test
   void addsTheLegOfACalledRollupOnlyWithServeFrom() {
-    var router = CallRouterContract.address(TestNetwork.MAILBOX);
-    var request =
-        new MailboxMessage(
-            new MailboxHeader(A, B, router, router, Hash32.ZERO, Bytes.EMPTY), Bytes.of((byte) 0));
     var relayer = new Wallet(712).address();
     var legs = List.of(new UnsignedLeg(A, List.of(call)));
     var alone = new UnsignedXt(legs, null, null);
     var served = new UnsignedXt(legs, null, relayer);
     assertRefused(() -> prepare(served), 422, "single-chain");
 
-    onA.measures(_ -> accessing(new MailboxAccess.Written(request)));
-    onB.measures(_ -> accessing(new MailboxAccess.Consumed(request)));
+    crosses(USED);
     assertRefused(() -> prepare(alone), 422, "single-chain");
     var prepared = prepare(served);
 
     var added = firstOfLeg(prepared, 1);
     assertThat(added.chainId()).isEqualTo(B);
     assertThat(added.from()).isEqualToIgnoringCase(relayer.toString());
-    assertThat(added.to()).isEqualToIgnoringCase(router.toString());
+    assertThat(added.to()).isEqualToIgnoringCase(ROUTER.toString());
     assertThat(added.data()).isEqualTo(CallRouterContract.serve(List.of(A)));
     assertThat(added.accessList().getFirst().storageKeys())
         .startsWith(requireNonNull(prepared.binding()).hash());
   }
 
-  private static SimulatedLeg accessing(MailboxAccess access) {
-    return ScriptedSequencer.responseOf(new SimulationResult.Succeeded(List.of(access)), USED, 1);
+  @Test
+  void aQuoteReplacesTheSimulationForAnotherSenderAndAmount() {
+    crosses(USED);
+    var first = prepare(swap(wallet, 1));
+    var rounds = onA.singleRounds() + onB.singleRounds();
+    onB.knowsSenders(7, Long.MAX_VALUE);
+    onA.announces(0, Wei.of(2 * BASE_FEE), L1Fees.NONE);
+    var other = new Wallet(714);
+    var calls = swap(other, 2).withQuote(first.quote());
+
+    var reused = prepare(calls);
+
+    assertThat(onA.singleRounds() + onB.singleRounds()).isEqualTo(rounds);
+    assertThat(List.of(first.reusesQuote(), reused.reusesQuote())).containsExactly(false, true);
+    assertThat(noncesOf(reused)).containsExactly(0L, 7L);
+    var own = firstOfLeg(reused, 0);
+    assertThat(own.gas()).isEqualTo(firstOfLeg(first, 0).gas());
+    assertThat(own.maxFeePerGas()).isEqualTo(4 * BASE_FEE + own.maxPriorityFeePerGas());
+    assertThat(firstOfLeg(reused, 1).data()).isEqualTo(firstOfLeg(first, 1).data());
+    var paid = Wei.of(firstOfLeg(reused, 1).maxPriorityFeePerGas() * USED / 2);
+    assertThat(CoordinatorCost.checkTips(1, List.of(CALL), paid, 1, Wei.of(BASE_FEE), L1Fees.NONE))
+        .isEmpty();
+    assertThat(requireNonNull(reused.binding()).deadline())
+        .isEqualTo(scene.network.clock().instant().getEpochSecond() + 30);
+    var signer = new XtSigner(TestNetwork.MAILBOX, List.of(other.key()), scene.network.clock());
+    assertQueued(scene.client, signer.sign(calls, reused));
+  }
+
+  @Test
+  void callsOfAnotherShapeAreSimulatedDespiteAQuote() {
+    crosses(USED);
+    var quote = prepare(swap(wallet, 1)).quote();
+    behaves(_ -> REVERTED);
+    var data = TokenContract.transfer(APP, BigInteger.ONE);
+
+    assertThat(
+            Stream.of(
+                UnsignedCall.of(wallet.address(), wallet.address(), data),
+                UnsignedCall.of(wallet.address(), APP, data.concat(data)),
+                UnsignedCall.of(wallet.address(), APP, TokenContract.approve(APP, BigInteger.ONE))))
+        .noneMatch(it -> prepare(UnsignedXt.of(A, it).withQuote(quote)).wouldCommit());
+    assertThat(prepare(swap(wallet, 1).withQuote(quote)).wouldCommit()).isTrue();
+  }
+
+  @Test
+  void aNewQuoteAlsoCoversTheGasOfTheOneThatItReplaces() {
+    crosses(USED);
+    var calls = swap(wallet, 1).withQuote(prepare(swap(wallet, 1)).quote());
+    crosses(4 * USED);
+
+    var again = scene.client.xts().prepareWithSimulation(calls);
+
+    var quote = requireNonNull(again.quote());
+    assertThat(List.of(quote.calls().getFirst().gas(), quote.addedLegs().getFirst().gas()))
+        .containsOnly(new XtQuote.QuotedGas(6 * USED, USED));
+  }
+
+  @Test
+  void aQuoteSkipsNoCheckOfFundsOrOfCallsThatCouldRunAlone() {
+    var gas = new XtQuote.QuotedGas(USED, USED);
+    var payment = swap(wallet, 1).legs().getFirst().calls().getFirst();
+    var shape = XtQuote.QuotedCall.of(APP, payment.input(), gas);
+    var added = new XtQuote.AddedLeg(B, List.of(A), null, List.of(), gas);
+    var forged = new XtQuote(A, List.of(shape, shape), List.of(), List.of(added));
+    var leg = new UnsignedLeg(A, List.of(payment, payment));
+    var calls = new UnsignedXt(List.of(leg), null, wallet.address(), forged);
+
+    assertThat(prepare(calls).unsafeAlone()).containsExactly(new TransactionPosition(A, 0));
+    onB.knowsSenders(0, 1);
+    assertThat(requireNonNull(prepare(calls).reason()).detail()).contains("insufficient funds");
+
+    var json = ApiJson.MAPPER.writeValueAsString(calls);
+    Map.of(
+            "\"used\":" + USED, "\"used\":0",
+            "\"inbox\":[]", "\"inbox\":[2000000000]",
+            "\"callers\":[" + A + "]", "\"callers\":[]",
+            "\"chainId\":" + B, "\"chainId\":" + A)
+        .forEach((valid, absurd) ->
+            assertProblem(raw.post(PATH, json.replace(valid, absurd)), 400, "malformed-body"));
+  }
+
+  @Test
+  void callsOnSeveralRollupsGetNoQuote() {
+    crosses(USED);
+    var own = swap(wallet, 1).legs().getFirst().calls();
+
+    var prepared = prepare(request(own, own.getFirst()));
+
+    assertThat(prepared.wouldCommit()).isTrue();
+    assertThat(prepared.quote()).isNull();
+  }
+
+  /** Makes a call on A reach B, and each use this much gas. */
+  private void crosses(long gas) {
+    onA.measures(_ -> accessing(new MailboxAccess.Written(CALL), gas));
+    onB.measures(_ -> accessing(new MailboxAccess.Consumed(CALL), gas));
+  }
+
+  private static UnsignedXt swap(Wallet sender, long amount) {
+    var data = TokenContract.transfer(APP, BigInteger.valueOf(amount));
+    return UnsignedXt.of(A, UnsignedCall.of(sender.address(), APP, data));
+  }
+
+  private static UnsignedCall withNonce(UnsignedCall call, long nonce) {
+    return new UnsignedCall(call.from(), call.to(), null, call.data(), null, nonce, null);
+  }
+
+  private static Stream<Long> noncesOf(PreparedXt prepared) {
+    return requireNonNull(prepared.legs(), prepared::toString).stream()
+        .flatMap(leg -> leg.transactions().stream())
+        .map(PreparedTransaction::nonce);
+  }
+
+  private static SimulatedLeg accessing(MailboxAccess access, long gas) {
+    return ScriptedSequencer.responseOf(new SimulationResult.Succeeded(List.of(access)), gas, 1);
   }
 
   private void behaves(LongFunction<SimulatedLeg> withGas) {

@@ -4,7 +4,9 @@ import static network.superblock.contracts.ContractArtifact.ORDERS;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -67,6 +69,9 @@ public final class OrdersContract {
     }
   }
 
+  /** Caches the contract's address by mailbox, because deriving it hashes the bytecode. */
+  private static final Map<Address, Address> BY_MAILBOX = new ConcurrentHashMap<>();
+
   private OrdersContract() {}
 
   /**
@@ -91,7 +96,7 @@ public final class OrdersContract {
 
   /** Returns the {@code Orders} contract's address, the same on every rollup of a network. */
   public static Address address(Address mailbox) {
-    return Create2Deployer.addressOf(creation(mailbox));
+    return BY_MAILBOX.computeIfAbsent(mailbox, it -> Create2Deployer.addressOf(creation(it)));
   }
 
   /**

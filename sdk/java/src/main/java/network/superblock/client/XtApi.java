@@ -33,9 +33,16 @@ import org.springframework.web.service.annotation.PostExchange;
 @HttpExchange("/api/v1")
 public interface XtApi {
 
-  /** Simulates unsigned calls together, and fills in nonces, gas and fees. Reserves nothing. */
+  /**
+   * Simulates unsigned calls together, and fills in nonces, gas and fees. Reserves nothing. It skips
+   * the simulation if the calls carry a quote of their shape; see {@link ReusableQuote}.
+   */
   @PostExchange("/xts/prepare")
   PreparedXt prepare(@RequestBody UnsignedXt calls);
+
+  /** Prepares calls with a simulation. If they carry a quote, the new quote also covers its gas. */
+  @PostExchange("/xts/prepare?simulate=true")
+  PreparedXt prepareWithSimulation(@RequestBody UnsignedXt calls);
 
   /** Predicts whether a signed xT would commit on the rollups' latest blocks. */
   @PostExchange("/xts/simulate")

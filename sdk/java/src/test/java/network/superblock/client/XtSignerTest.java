@@ -273,7 +273,7 @@ class XtSignerTest {
     }
     var named = new PreparedXt.Binding(NETWORK.value(), binding.hash(), deadline.getEpochSecond());
     return ApiJson.MAPPER.valueToTree(
-        new PreparedXt(true, null, named, List.copyOf(legs.values()), List.of()));
+        new PreparedXt(true, null, named, List.copyOf(legs.values()), List.of(), null, null));
   }
 
   private static XtBinding.Unsigned transaction(ChainId chain, Address to, Bytes data, long wei) {

@@ -95,12 +95,14 @@ class SimulationController implements DeclaresProblems {
               + " would not commit. viem and web3.py sign the transactions as they are;"
               + " ethers needs format=ethers. With serveFrom, it adds the legs of the rollups that"
               + " the calls reach through the router. With checkFunds=false the senders need no ether"
-              + " for gas, which gives a quote.")
+              + " for gas. Calls that carry the quote of an earlier response are not simulated if they"
+              + " have its shape, unless simulate=true.")
   Mono<PreparedXt> prepare(
       @RequestBody UnsignedXt body,
       @Schema(allowableValues = {"standard", "ethers"}) @RequestParam(defaultValue = "standard")
           String format,
       @RequestParam(defaultValue = "true") boolean checkFunds,
+      @RequestParam(defaultValue = "false") boolean simulate,
       ServerWebExchange exchange) {
     var wanted =
         switch (format) {
@@ -109,10 +111,17 @@ class SimulationController implements DeclaresProblems {
           default -> throw ProblemType.INVALID_PARAMETER.exception("format is standard or ethers");
         };
     return preparer
-        .prepare(Caller.of(exchange).name(), body, wanted, checkFunds)
+        .prepare(Caller.of(exchange).name(), body, wanted, checkFunds, simulate)
         .onErrorMap(XtPreparer.RefusedException.class, e -> refused(e.refusal()))
-        .doOnNext(xt -> meters.simulated(xt.wouldCommit() ? "commits" : "aborts"))
+        .doOnNext(xt -> meters.simulated(outcomeOf(xt)))
         .transform(this::explained);
+  }
+
+  private static String outcomeOf(PreparedXt xt) {
+    if (xt.reusesQuote()) {
+      return "reused";
+    }
+    return xt.wouldCommit() ? "commits" : "aborts";
   }
 
   private <T> Mono<T> explained(Mono<T> simulation) {

@@ -22,6 +22,7 @@ import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.api.xt.XtQuote;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
@@ -50,7 +51,7 @@ import network.superblock.xtqueue.domain.scheduler.planning.Planner;
  */
 final class ServeLegs implements Simulation.Legs {
 
-  static final int MAX_ADDED = 8;
+  static final int MAX_ADDED = XtQuote.MAX_ADDED_LEGS;
 
   /** The type bytes of the mailbox messages that carry a cross-rollup call: Call and Post. */
   private static final Set<Byte> CALLS = Set.of((byte) 0, (byte) 2);
@@ -62,6 +63,7 @@ final class ServeLegs implements Simulation.Legs {
 
   private final Map<ChainId, UnsignedLeg> given = new LinkedHashMap<>();
   private final Optional<Address> signer;
+  private final Address mailbox;
   private final Address router;
   private final Address orders;
   private final Predicate<ChainId> isActive;
@@ -79,6 +81,7 @@ final class ServeLegs implements Simulation.Legs {
   ServeLegs(UnsignedXt xt, Address mailbox, Predicate<ChainId> isActive) {
     xt.legs().forEach(leg -> given.put(leg.chainId(), leg));
     this.signer = Optional.ofNullable(xt.serveFrom());
+    this.mailbox = mailbox;
     this.router = CallRouterContract.address(mailbox);
     this.orders = OrdersContract.address(mailbox);
     this.isActive = isActive;
@@ -114,13 +117,32 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   private UnsignedLeg added(ChainId chain) {
-    var served = requireNonNull(callers.get(chain));
-    var origin = origins.get(chain);
-    var to = origin == null ? router : orders;
-    var data =
-        origin == null ? CallRouterContract.serve(served) : OrdersContract.serve(origin, served);
-    var call = new UnsignedCall(signer.orElseThrow(), to, null, data, null, null, null);
+    var call = serveCall(mailbox, signer.orElseThrow(), callersOf(chain), originOf(chain));
     return new UnsignedLeg(chain, List.of(call));
+  }
+
+  /** Returns the rollup that each call to an added leg is from, in order. */
+  List<ChainId> callersOf(ChainId chain) {
+    return List.copyOf(requireNonNull(callers.get(chain)));
+  }
+
+  /** Returns the rollup of the order whose minimum output an added leg checks, if it checks one. */
+  Optional<ChainId> originOf(ChainId chain) {
+    return Optional.ofNullable(origins.get(chain));
+  }
+
+  boolean hasViews() {
+    return !views.isEmpty();
+  }
+
+  /** Builds the only call of an added leg, from its {@link #callersOf} and {@link #originOf}. */
+  static UnsignedCall serveCall(
+      Address mailbox, Address signer, List<ChainId> callers, Optional<ChainId> origin) {
+    return origin.isEmpty()
+        ? UnsignedCall.of(
+            signer, CallRouterContract.address(mailbox), CallRouterContract.serve(callers))
+        : UnsignedCall.of(
+            signer, OrdersContract.address(mailbox), OrdersContract.serve(origin.get(), callers));
   }
 
   @Override

@@ -68,11 +68,16 @@ final class Simulation {
   /** Simulates one leg once, in its rollup's next block. */
   Mono<SimulatedLeg> run(Round round, Legs legs) {
     var chain = round.chain();
-    return Mono.justOrEmpty(blocks.get(chain))
-        .switchIfEmpty(nodes.nextBlock(chain, requester).doOnNext(it -> blocks.put(chain, it)))
+    return nextBlock(chain)
         .map(block -> legs.request(round, block))
         .doOnNext(request -> lastRequests.put(chain, request))
         .flatMap(request -> nodes.run(request, requester));
+  }
+
+  /** Returns a rollup's next block. It stays the same throughout this simulation. */
+  Mono<AnnouncedBlock> nextBlock(ChainId chain) {
+    return Mono.justOrEmpty(blocks.get(chain))
+        .switchIfEmpty(nodes.nextBlock(chain, requester).doOnNext(it -> blocks.put(chain, it)));
   }
 
   /** Returns each leg's latest simulation request, in the order in which the legs first ran. */

@@ -2,8 +2,10 @@ package network.superblock.xtqueue.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.api.xt.TransactionPosition;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.Permit2;
 import network.superblock.ethereum.Address;
@@ -44,6 +46,17 @@ record UnsafeAlone(RollupMailboxes mailboxes) {
       }
     }
     return positions;
+  }
+
+  /**
+   * Lists the unsafe transactions of a leg that is prepared from a quote. Only its last call uses
+   * the mailbox.
+   */
+  List<TransactionPosition> inQuoted(UnsignedLeg leg) {
+    return IntStream.range(0, leg.calls().size() - 1)
+        .filter(i -> !isHarmless(LegPreparation.toSimulate(leg.calls().get(i), 0), leg.chainId()))
+        .mapToObj(i -> new TransactionPosition(leg.chainId(), i))
+        .toList();
   }
 
   /**

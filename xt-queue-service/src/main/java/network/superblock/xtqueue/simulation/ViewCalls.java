@@ -53,6 +53,10 @@ final class ViewCalls {
     return requests.add(request);
   }
 
+  boolean isEmpty() {
+    return requests.isEmpty();
+  }
+
   /**
    * Prepends a router call to a leg if the xT makes view calls across rollups. On a called rollup
    * it executes the views, and on the calling rollup it receives their results.

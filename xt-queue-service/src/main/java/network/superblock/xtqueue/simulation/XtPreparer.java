@@ -16,13 +16,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.Format;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
 import network.superblock.api.xt.PreparedXt.PreparedTransaction;
+import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.api.xt.XtQuote;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.api.xt.XtTrace;
@@ -45,23 +48,30 @@ import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.NonceRow;
-import network.superblock.xtqueue.simulation.LegPreparation.Sender;
+import network.superblock.xtqueue.simulation.LegPricing.Sender;
 import network.superblock.xtqueue.trace.TraceException;
 import network.superblock.xtqueue.trace.TraceNodes;
 import network.superblock.xtqueue.xt.LegReports;
 import network.superblock.xtqueue.xt.XtReasons;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
  * Simulates a user's unsigned calls on several rollups, and turns them into an xT that is ready to
- * sign. Reserves no nonces or capacity. Thread-safe.
+ * sign. A quote from an earlier simulation can replace the simulation. Reserves no nonces or capacity. Thread-safe.
  */
 @Component
 public final class XtPreparer {
 
   private static final Duration LIFETIME = Duration.ofMinutes(10);
+
+  /**
+   * The default lifetime of an xT that was not simulated. It is short because an xT whose tips turn
+   * out too low waits until its deadline, and only then can its sender quote again.
+   */
+  private static final Duration UNSIMULATED_LIFETIME = Duration.ofSeconds(30);
 
   /** How long a refusal waits for the trace that names its failed call. */
   private static final Duration TRACE_TIMEOUT = Duration.ofSeconds(4);
@@ -88,6 +98,12 @@ public final class XtPreparer {
   private record Plan(Simulation simulation, Planner planner, ServeLegs legs) {
     Optional<XtReason> reason() {
       return legs.objection(planner).map(XtReasons::of);
+    }
+
+    Mono<LegPreparation.Outcome> measure(UnsignedLeg leg) {
+      var chain = leg.chainId();
+      var round = planner.repetitionOf(chain);
+      return new LegPreparation(simulation, leg, round, planner.lastResultOf(chain)).run();
     }
   }
 
@@ -135,9 +151,14 @@ public final class XtPreparer {
    * Fails with a {@link SimulationException} or a {@link RefusedException}.
    *
    * @param caller names the user
+   * @param simulates whether to simulate the calls even if they carry a quote of their shape
    */
   public Mono<PreparedXt> prepare(
-      CallerName caller, UnsignedXt xt, Format format, boolean checksFunds) {
+      CallerName caller, UnsignedXt xt, Format format, boolean checksFunds, boolean simulates) {
+    var quote = Quotes.fitting(xt).filter(it -> !simulates && hasOnlyActiveRollups(it));
+    if (quote.isPresent()) {
+      return Mono.defer(() -> fromQuote(caller, xt, quote.get(), format, checksFunds));
+    }
     return withPlan(
         caller,
         xt,
@@ -145,14 +166,39 @@ public final class XtPreparer {
         plan ->
             plan.reason()
                 .map(reason -> withFailedCall(plan, reason).map(PreparedXt::refused))
-                .orElseGet(() ->
-                    complete(
-                        plan.simulation(),
-                        plan.planner(),
-                        plan.legs(),
-                        deadlineOf(xt),
-                        format,
-                        checksFunds)));
+                .orElseGet(() -> complete(xt, plan, format, checksFunds)));
+  }
+
+  private boolean hasOnlyActiveRollups(XtQuote quote) {
+    return Stream.concat(
+            Stream.of(quote.chainId()), quote.addedLegs().stream().map(XtQuote.AddedLeg::chainId))
+        .allMatch(chain -> rollups.registrationOf(chain) == Registration.ACTIVE);
+  }
+
+  /** Prepares calls with the legs and the gas of a quote, and with the current nonces and fees. */
+  private Mono<PreparedXt> fromQuote(
+      CallerName caller, UnsignedXt xt, XtQuote quote, Format format, boolean checksFunds) {
+    var quoted = Quotes.legsOf(xt, quote, mailboxes.mailboxOf(quote.chainId()).orElseThrow());
+    var legs = quoted.stream().map(Quotes.QuotedLeg::leg).toList();
+    var deadline = deadlineOf(xt, UNSIMULATED_LIFETIME);
+    requireAdmissible(legs, deadline, /* mayGrow= */ false);
+    admissionOf(caller).accept(legs);
+    var unsafe = unsafeAlone.inQuoted(legs.getFirst());
+    return simulator.forUser(
+        caller.value(),
+        simulation ->
+            Flux.fromIterable(quoted)
+                .flatMapSequential(it -> simulation.nextBlock(it.leg().chainId()).map(it::in))
+                .collectList()
+                .zipWith(
+                    sendersOf(legs, simulation.requester()),
+                    (measured, senders) ->
+                        priced(
+                            measured,
+                            senders,
+                            checksFunds,
+                            ready ->
+                                bound(ready, bindingOf(ready, deadline), format, unsafe, null, true))));
   }
 
   /**
@@ -182,19 +228,23 @@ public final class XtPreparer {
   private <T> Mono<T> withPlan(
       CallerName caller, UnsignedXt xt, boolean checksFunds, Function<Plan, Mono<T>> work) {
     return Mono.defer(() -> {
-      requireAdmissible(xt.legs(), deadlineOf(xt), /* mayGrow= */ xt.serveFrom() != null);
-      var admitted = ConcurrentHashMap.<Set<ChainId>>newKeySet();
-      // The simulation may add rollups to the xT, and each new set of rollups must admit it.
-      Consumer<List<UnsignedLeg>> admission =
-          legs -> {
-            if (admitted.add(chainsOf(legs)) && !overload.admitsQuote(chainsOf(legs), caller)) {
-              throw SimulationException.overloaded();
-            }
-          };
+      requireAdmissible(xt.legs(), deadlineOf(xt, LIFETIME), /* mayGrow= */ xt.serveFrom() != null);
+      var admission = admissionOf(caller);
       admission.accept(xt.legs());
       return simulator.forUser(
           caller.value(), simulation -> plan(simulation, xt, admission, checksFunds).flatMap(work));
     });
+  }
+
+  /** Returns a check that throws if the rollups of some legs are too busy for a caller's quote. */
+  private Consumer<List<UnsignedLeg>> admissionOf(CallerName caller) {
+    var admitted = ConcurrentHashMap.<Set<ChainId>>newKeySet();
+    // The simulation may add rollups to the xT, and each new set of rollups must admit it.
+    return legs -> {
+      if (admitted.add(chainsOf(legs)) && !overload.admitsQuote(chainsOf(legs), caller)) {
+        throw SimulationException.overloaded();
+      }
+    };
   }
 
   private static Set<ChainId> chainsOf(List<UnsignedLeg> legs) {
@@ -228,58 +278,88 @@ public final class XtPreparer {
         .map(planner -> new Plan(simulation, planner, legs));
   }
 
-  private Mono<PreparedXt> complete(
-      Simulation simulation,
-      Planner planner,
-      ServeLegs found,
-      Instant deadline,
-      Format format,
-      boolean checksFunds) {
-    var legs = found.all();
+  private Mono<PreparedXt> complete(UnsignedXt xt, Plan plan, Format format, boolean checksFunds) {
+    var legs = plan.legs().all();
+    var deadline = deadlineOf(xt, LIFETIME);
     requireAdmissible(legs, deadline, /* mayGrow= */ false);
-    var chains = legs.stream().map(UnsignedLeg::chainId).toList();
-    return sendersOf(legs, simulation.requester())
-        .flatMapMany(senders ->
-            Flux.fromIterable(legs)
-                .flatMapSequential(
-                    leg -> prepareLeg(simulation, planner, leg, senders, checksFunds)))
+    return Flux.fromIterable(legs)
+        .flatMapSequential(plan::measure)
         .collectList()
-        .map(outcomes -> {
-          var ready = new ArrayList<LegPreparation.Ready>();
-          for (var i = 0; i < outcomes.size(); i++) {
-            switch (outcomes.get(i)) {
-              case LegPreparation.Ready leg -> ready.add(leg);
-              case LegPreparation.Refused(var refusal) -> {
-                var reason = new AbortReason.VotedDown(chains.get(i), refusal);
-                return PreparedXt.refused(XtReasons.of(reason));
+        .zipWith(
+            sendersOf(legs, plan.simulation().requester()),
+            (outcomes, senders) -> {
+              var measured = new ArrayList<MeasuredLeg>();
+              for (var outcome : outcomes) {
+                switch (outcome) {
+                  case MeasuredLeg leg -> measured.add(leg);
+                  case LegPreparation.Refused(var refusal) -> {
+                    return refused(legs.get(measured.size()).chainId(), refusal);
+                  }
+                }
               }
-            }
-          }
-          var all = ready.stream().flatMap(leg -> leg.transactions().stream()).toList();
-          var binding = XtBinding.of(network, deadline, all);
-          plans.add(binding, planner.messages());
-          return new PreparedXt(
-              true,
-              null,
-              new PreparedXt.Binding(
-                  network.value(), binding.hash(), binding.deadline().getEpochSecond()),
-              ready.stream().map(leg -> bound(leg, binding, format)).toList(),
-              unsafeAlone.in(simulation, planner, chains).stream()
-                  .filter(it -> !found.needsAView(it))
-                  .toList());
-        });
+              return priced(
+                  measured,
+                  senders,
+                  checksFunds,
+                  ready -> {
+                    var binding = bindingOf(ready, deadline);
+                    plans.add(binding, plan.planner().messages());
+                    var quote = Quotes.of(xt, plan.legs(), measured).orElse(null);
+                    return bound(ready, binding, format, unsafeIn(plan), quote, null);
+                  });
+            });
   }
 
-  private static Mono<LegPreparation.Outcome> prepareLeg(
-      Simulation simulation,
-      Planner planner,
-      UnsignedLeg leg,
+  private List<TransactionPosition> unsafeIn(Plan plan) {
+    var chains = plan.legs().all().stream().map(UnsignedLeg::chainId).toList();
+    return unsafeAlone.in(plan.simulation(), plan.planner(), chains).stream()
+        .filter(it -> !plan.legs().needsAView(it))
+        .toList();
+  }
+
+  /** Prices all legs and passes them to {@code finish}, or returns the first leg's refusal. */
+  private static PreparedXt priced(
+      List<MeasuredLeg> legs,
       Map<Account, Sender> senders,
-      boolean checksFunds) {
-    var chain = leg.chainId();
-    var round = planner.repetitionOf(chain);
-    var first = planner.lastResultOf(chain);
-    return new LegPreparation(simulation, leg, round, first, senders, checksFunds).run();
+      boolean checksFunds,
+      Function<List<LegPricing.Ready>, PreparedXt> finish) {
+    var ready = new ArrayList<LegPricing.Ready>();
+    for (var leg : legs) {
+      switch (new LegPricing(leg, senders).run(checksFunds)) {
+        case LegPricing.Ready priced -> ready.add(priced);
+        case LegPricing.Refused(var refusal) -> {
+          return refused(leg.chain(), refusal);
+        }
+      }
+    }
+    return finish.apply(ready);
+  }
+
+  private static PreparedXt refused(ChainId chain, VoteRefusal refusal) {
+    return PreparedXt.refused(XtReasons.of(new AbortReason.VotedDown(chain, refusal)));
+  }
+
+  private XtBinding bindingOf(List<LegPricing.Ready> legs, Instant deadline) {
+    return XtBinding.of(
+        network, deadline, legs.stream().flatMap(leg -> leg.transactions().stream()).toList());
+  }
+
+  private PreparedXt bound(
+      List<LegPricing.Ready> legs,
+      XtBinding binding,
+      Format format,
+      List<TransactionPosition> unsafe,
+      @Nullable XtQuote quote,
+      @Nullable Boolean reused) {
+    return new PreparedXt(
+        true,
+        null,
+        new PreparedXt.Binding(
+            network.value(), binding.hash(), binding.deadline().getEpochSecond()),
+        legs.stream().map(leg -> bound(leg, binding, format)).toList(),
+        unsafe,
+        quote,
+        reused);
   }
 
   /** Finds each sender's balance and next nonce, and the later nonces that waiting xTs hold. */
@@ -301,7 +381,7 @@ public final class XtPreparer {
         .distinct()
         .concatMap(from ->
             sequencers
-                .ask(leg.chainId(), requester, rpc -> LegPreparation.readSender(rpc, from))
+                .ask(leg.chainId(), requester, rpc -> LegPricing.readSender(rpc, from))
                 .map(sender -> Map.entry(new Account(leg.chainId(), from), sender)));
   }
 
@@ -330,12 +410,12 @@ public final class XtPreparer {
             ? sequencers.ask(
                 account.chain(),
                 requester,
-                rpc -> LegPreparation.pendingNonce(rpc, account.signer()))
+                rpc -> LegPricing.pendingNonce(rpc, account.signer()))
             : Mono.just(sender.pending());
     return pending.map(it -> Map.entry(account, new Sender(it, own, sender.balance())));
   }
 
-  private PreparedLeg bound(LegPreparation.Ready leg, XtBinding binding, Format format) {
+  private PreparedLeg bound(LegPricing.Ready leg, XtBinding binding, Format format) {
     var chain = leg.transactions().getFirst().chain();
     var mailbox = mailboxes.mailboxOf(chain).orElseThrow();
     var transactions =
@@ -357,9 +437,9 @@ public final class XtPreparer {
     return new PreparedLeg(chain, transactions.toList(), results.toList());
   }
 
-  private Instant deadlineOf(UnsignedXt xt) {
+  private Instant deadlineOf(UnsignedXt xt, Duration lifetime) {
     return xt.deadline() == null
-        ? clock.instant().plus(LIFETIME).truncatedTo(ChronoUnit.SECONDS)
+        ? clock.instant().plus(lifetime).truncatedTo(ChronoUnit.SECONDS)
         : Instant.ofEpochSecond(xt.deadline());
   }
 

@@ -21,6 +21,11 @@ import org.web3j.crypto.Keys;
  *     absent if the xT would not commit
  * @param unsafeAlone the transactions that do not use the mailbox, and so could also run outside
  *     the xT, except for approvals of the bridge or of Permit2; absent if the xT would not commit
+ * @param quote lets later calls of the same shape skip the simulation; absent if these calls were
+ *     not simulated, or cannot be quoted
+ * @param reused true if the request's quote has replaced the simulation, and otherwise absent.
+ *     {@code wouldCommit} then covers only nonces, fees and funds, and the results have no return
+ *     data or logs
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PreparedXt(
@@ -28,7 +33,9 @@ public record PreparedXt(
     @Nullable XtReason reason,
     @Nullable Binding binding,
     @Nullable List<PreparedLeg> legs,
-    @Nullable List<TransactionPosition> unsafeAlone) {
+    @Nullable List<TransactionPosition> unsafeAlone,
+    @Nullable XtQuote quote,
+    @Nullable Boolean reused) {
 
   /** Selects the JSON name of a transaction's gas limit, which differs among signing libraries. */
   public enum Format {
@@ -139,6 +146,11 @@ public record PreparedXt(
   }
 
   public static PreparedXt refused(XtReason reason) {
-    return new PreparedXt(false, reason, null, null, null);
+    return new PreparedXt(false, reason, null, null, null, null, null);
+  }
+
+  /** Returns whether the xT was prepared from a quote, without a simulation. */
+  public boolean reusesQuote() {
+    return Boolean.TRUE.equals(reused);
   }
 }

@@ -2,6 +2,7 @@ package network.superblock.api.xt;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigInteger;
 import java.util.List;
 import network.superblock.ethereum.Address;
@@ -18,18 +19,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param legs one for each rollup, with at most 64 calls in all
  * @param deadline the latest timestamp of a block that may hold the xT, in Unix seconds and at most
- *     an hour away; absent for ten minutes from now
+ *     an hour away; absent for ten minutes from now, or for 30 seconds if {@code quote} is reused
  * @param serveFrom the sender of the legs that the queue adds to execute cross-rollup calls on
  *     their destination rollups; absent to have none added
+ * @param quote from an earlier response. If the calls have its shape, they are not simulated
  */
 public record UnsignedXt(
-    List<UnsignedLeg> legs, @Nullable Long deadline, @Nullable Address serveFrom) {
+    List<UnsignedLeg> legs,
+    @Nullable Long deadline,
+    @Nullable Address serveFrom,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable XtQuote quote) {
 
   /**
    * The maximum number of calls in a request for an unsigned xT. It bounds the load on sequencers,
    * because each call's sender may cost two JSON-RPC requests.
    */
-  private static final int MAX_CALLS = 64;
+  static final int MAX_CALLS = 64;
 
   /** JavaScript's largest safe integer. */
   public static final long MAX_NUMBER = (1L << 53) - 1;
@@ -105,12 +110,22 @@ public record UnsignedXt(
     requireRange(deadline, 0, 9_999_999_999L, "deadline");
   }
 
+  /** Creates an unsigned xT without a quote. */
+  public UnsignedXt(List<UnsignedLeg> legs, @Nullable Long deadline, @Nullable Address serveFrom) {
+    this(legs, deadline, serveFrom, null);
+  }
+
   /**
    * Creates an unsigned xT from one call. The queue adds a leg, from the same sender, for each
    * other rollup that the call reaches.
    */
   public static UnsignedXt of(ChainId chain, UnsignedCall call) {
     return new UnsignedXt(List.of(new UnsignedLeg(chain, List.of(call))), null, call.from());
+  }
+
+  /** Returns the same calls with this quote, or with none. */
+  public UnsignedXt withQuote(@Nullable XtQuote other) {
+    return new UnsignedXt(legs, deadline, serveFrom, other);
   }
 
   private static Wei amount(@Nullable String text) {
@@ -127,14 +142,14 @@ public record UnsignedXt(
                 "value must be a whole number of wei, in decimal or 0x-hex"));
   }
 
-  private static void requireRange(@Nullable Long number, long least, long most, String field) {
+  static void requireRange(@Nullable Long number, long least, long most, String field) {
     if (number != null && (number < least || number > most)) {
       throw new IllegalArgumentException("%s must be from %d to %d".formatted(field, least, most));
     }
   }
 
   /** Throws if a required field of the JSON request is missing or null. */
-  private static void require(@Nullable Object value, String field) {
+  static void require(@Nullable Object value, String field) {
     if (value == null) {
       throw new IllegalArgumentException(field + " is missing or null");
     }

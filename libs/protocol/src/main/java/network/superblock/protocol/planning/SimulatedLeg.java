@@ -27,7 +27,7 @@ public record SimulatedLeg(
   public static final int RESULT_BYTES = 32 << 10;
 
   /** A lower bound on any transaction's gas used: 21,000 minus a generous allowance for refunds. */
-  private static final long MIN_GAS = 10_000;
+  public static final long MIN_GAS = 10_000;
 
   /**
    * The result of one transaction in a simulated leg.
