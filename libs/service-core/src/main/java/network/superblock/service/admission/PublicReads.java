@@ -18,6 +18,7 @@ final class PublicReads {
 
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
+  private final ReadTime time = new ReadTime();
   private final FairCalls calls =
       FairCalls.withShortQueue(
           "public-read",
@@ -62,7 +63,8 @@ final class PublicReads {
             () -> {
               var _ = began.tryEmitEmpty();
               return read.call();
-            })
+            },
+            took -> time.charge(caller, took, System.nanoTime()))
         .onErrorMap(JsonRpcException.class, _ -> tooMany())
         .timeout(late.switchIfEmpty(Mono.never()), Mono.error(PublicReads::tooMany));
   }

@@ -11,6 +11,7 @@ import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import reactor.core.publisher.Mono;
 
@@ -41,7 +42,7 @@ public final class FairCalls {
     static final QueueLimits LONG = new QueueLimits(WAITING, WAITING_PER_CALLER, 0, FOREVER);
   }
 
-  private record Call(Runnable task, long sinceNanos) {}
+  private record Call(Runnable task, UnaryOperator<Duration> extraCooldown, long sinceNanos) {}
 
   private final int maxConcurrent;
   private final int perCaller;
@@ -117,11 +118,21 @@ public final class FairCalls {
    * because the execution client may keep working after the caller disconnects.
    */
   public <T> Mono<T> run(String caller, Callable<T> call) {
+    return run(caller, call, _ -> Duration.ZERO);
+  }
+
+  /**
+   * Enqueues a task that still counts against its caller's limit for a while after it has ended.
+   *
+   * @param extraCooldown returns that time, given how long the task ran
+   */
+  public <T> Mono<T> run(String caller, Callable<T> call, UnaryOperator<Duration> extraCooldown) {
     // Wrap the blocking task's result or exception in an inner Mono. Otherwise Reactor would log an
     // exception that is thrown after the subscriber has cancelled.
     return Mono.<Mono<T>>create(
             sink -> {
-              var task = new Call(() -> sink.success(outcomeOf(call)), System.nanoTime());
+              var task =
+                  new Call(() -> sink.success(outcomeOf(call)), extraCooldown, System.nanoTime());
               if (add(caller, task)) {
                 sink.onCancel(() -> drop(caller, task));
               } else {
@@ -182,7 +193,7 @@ public final class FairCalls {
 
   private void start(String caller) {
     var own = waiting.getOrDefault(caller, new ArrayDeque<>());
-    var task = own.remove().task();
+    var task = own.remove();
     if (own.isEmpty()) {
       waiting.remove(caller);
     }
@@ -192,15 +203,16 @@ public final class FairCalls {
     threads.newThread(() -> serve(caller, task)).start();
   }
 
-  private void serve(String caller, Runnable task) {
+  private void serve(String caller, Call call) {
     var start = System.nanoTime();
     try {
-      task.run();
+      call.task().run();
     } finally {
       var took = Duration.ofNanos(System.nanoTime() - start);
       var cooldown = took.compareTo(slow) > 0 ? took.toNanos() : 0;
       sleep(cooldown * pause);
       ended(caller);
+      sleep(call.extraCooldown().apply(took).toNanos());
       sleep(cooldown * Math.ceilDiv(pause + 1, maxConcurrent));
       endCooldown(caller);
     }

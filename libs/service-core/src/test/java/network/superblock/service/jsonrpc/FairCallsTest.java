@@ -40,6 +40,16 @@ class FairCallsTest {
   }
 
   @Test
+  void anExtraCooldownHoldsBackOnlyItsCaller() {
+    var calls = new FairCalls("test", 1, 1, NEVER);
+    calls.run("hog", () -> "first", _ -> NEVER).block();
+    var _ = call(calls, "hog");
+
+    assertThat(calls.run("honest", () -> "answer").block()).isEqualTo("answer");
+    assertThat(started).isEmpty();
+  }
+
+  @Test
   void aHogFillsNeitherTheWholeWindowNorTheWholeQueue() {
     var calls = new FairCalls("test", 3, 2, NEVER);
     for (var i = 0; i < 2 + 256; i++) {
