@@ -42,8 +42,7 @@ export async function write(rollup, contract, functionName, ...args) {
 
 /** Sends a call that reaches another rollup as an xT, and waits for its blocks. */
 export async function writeXt(rollup, { address, abi }, functionName, ...args) {
-  const xtId = await rollup.sendXt({ calls: [{ to: address, abi, functionName, args }] });
-  return rollup.waitForXt({ xtId, abi });
+  return rollup.sendXtSync({ calls: [{ to: address, abi, functionName, args }] });
 }
 
 export function stop(message) {

@@ -10,6 +10,5 @@ const route = await a.buildRoute({
   chainId: B, spend: { token: zeroAddress, amount: parseEther('1') },
   calls: ({ token }) => [{ reserve: devnetEtherReserve, token, receiver, minimum: parseEther('0.999') }],
 });
-const xtId = await a.sendXt({ calls: [route.call()] });
-await a.waitForXt({ xtId });
+await a.sendXtSync({ calls: [route.call()] });
 console.log(`The receiver has ${formatEther(await b.getBalance({ address: receiver }))} ether on rollup ${B}.`);

@@ -40,7 +40,7 @@ const repay = await a.buildRoute({
   ],
 });
 const { results: [[returned]] } = await a.quoteXt({ calls: [repay.call(1n)] });
-await a.waitForXt({ xtId: await a.sendXt({ calls: [repay.call(returned)] }) });
+await a.sendXtSync({ calls: [repay.call(returned)] });
 
 const [, debt, left] = await read(b, morpho, 'position', id, repay.account);
 console.log(`${formatEther(returned)} GOLD came home. The debt is ${debt}, and the collateral is ${left}.`);

@@ -20,6 +20,5 @@ const route = await a.buildRoute({
 
 const { results: [[quoted]], fee } = await a.quoteXt({ calls: [route.call(1n)] });
 console.log(`0.1 ether buys ${formatEther(quoted)} GOLD, and the gas costs ${formatEther(fee)} ether.`);
-const xtId = await a.sendXt({ calls: [route.call(quoted * 99n / 100n)] });
-const xt = await a.waitForXt({ xtId });
+const xt = await a.sendXtSync({ calls: [route.call(quoted * 99n / 100n)] });
 console.log(`It ran on ${xt.results.map((leg) => leg.chainId).join(' and ')}.`);

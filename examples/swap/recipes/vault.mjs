@@ -12,7 +12,7 @@ const deposit = await a.buildRoute({
     { to: vault.address, abi: vault.abi, functionName: 'deposit', args: [amount, account], token },
   ],
 });
-await a.waitForXt({ xtId: await a.sendXt({ calls: [deposit.call()] }) });
+await a.sendXtSync({ calls: [deposit.call()] });
 const shares = await read(b, vault, 'balanceOf', await a.getRemoteAccount());
 console.log(`Your account on rollup ${B} holds ${formatEther(shares)} shares.`);
 const before = await balance();

@@ -11,7 +11,7 @@ import { type Route, type RouteParameters, buildRoute, getRemoteAccount } from '
 import { throwPrintable } from './text.js';
 import {
   type PrepareXtParameters, type PreparedXt, type SignedXt, type Signers, type XtQuote, prepareXt, quoteXt, sendXt,
-  signXt, simulateXt,
+  sendXtSync, signXt, simulateXt,
 } from './xt.js';
 
 type FunctionName<abi extends Abi> = ContractFunctionName<abi, 'nonpayable' | 'payable'>;
@@ -71,6 +71,20 @@ export type SuperblockActions = {
   sendXt<const calls extends readonly unknown[]>(
     parameters: ((PrepareXtParameters<calls> & Signers) | { xt: SignedXt }) & TimeoutOptions,
   ): Promise<Hash>;
+
+  /**
+   * Submits an xT as `sendXt` does, and waits as `waitForXt` does. That usually takes one request, so prefer it to
+   * calling both. `timeout` and `signal` limit the submission and the wait together.
+   *
+   * @returns the xT with its newest results.
+   * @example
+   * const { xtId, results } = await client.sendXtSync({
+   *   calls: [{ to: bridge, abi: bridgeAbi, functionName: 'send', args: [88888n, token, amount, recipient] }],
+   * });
+   */
+  sendXtSync<const calls extends readonly unknown[]>(
+    parameters: ((PrepareXtParameters<calls> & Signers) | { xt: SignedXt }) & WaitOptions,
+  ): Promise<CommittedXt>;
 
   /**
    * Waits until an xT reaches the status `until`. Throws `XtFailedError` if the xT ends without effect, and
@@ -202,6 +216,7 @@ export function superblockActions(network: Network) {
     signXt: (parameters) => signXt(client, network, parameters).catch(throwPrintable),
     simulateXt: (parameters) => simulateXt(network, parameters).catch(throwPrintable),
     sendXt: (parameters) => sendXt(client, network, parameters).catch(throwPrintable),
+    sendXtSync: (parameters) => sendXtSync(client, network, parameters).catch(throwPrintable),
     waitForXt: (parameters) => waitForXt(network, parameters).catch(throwPrintable),
     watchXt: (parameters) => watchXt(network, parameters),
     getRemoteAccount: () => getRemoteAccount(client, network).catch(throwPrintable),

@@ -4,7 +4,8 @@ import { BackOff, type TimeoutOptions, events, isTemporary, limited, request } f
 import * as check from './input.js';
 import type { Network } from './network.js';
 import type { Schemas } from './openapi.js';
-import { about } from './submit.js';
+import { about, submitAndWait } from './submit.js';
+import type { SignedXt } from './xt.js';
 
 const PROGRESS = ['COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'] as const satisfies XtStatus[];
 
@@ -80,14 +81,29 @@ export async function waitForXt(network: Network, parameters: { xtId: Hash } & W
   checkWaitOptions(parameters);
   return limited(timeoutOptions, async (signal): Promise<CommittedXt> => {
     for await (const xt of states(network, xtId, signal)) {
-      if (xt.status === 'BROKEN') throw new XtBrokenError(xt);
-      if (hasFailed(xt)) throw new XtFailedError(xt, abi);
-      if (xt.results && PROGRESS.indexOf(xt.status as XtProgress) >= PROGRESS.indexOf(until)) return xt as CommittedXt;
+      if (hasReached(xt, until, abi)) return xt;
     }
     throw new BadResponseError('The xT is final, but the network has no results for it.');
   }).catch((error) => {
     throw about(error, { xtId });
   });
+}
+
+/** Submits an xT and waits in the same request. If the response comes too early, it follows the event stream. */
+export async function submitXtSync(network: Network, signed: SignedXt, options: WaitOptions): Promise<CommittedXt> {
+  const { until = 'INCLUDED', abi, timeout = Infinity, signal } = options;
+  const end = performance.now() + timeout;
+  const { xtId, status, timeline = [] } = await submitAndWait(network, signed, until, options);
+  const xt = timeline.reduce<XtState>(after, { xtId, status, corrected: false });
+  if (timeline.length > 0 && hasReached(xt, until, abi)) return xt;
+  return waitForXt(network, { xtId, until, abi, signal, timeout: Math.max(0, Math.ceil(end - performance.now())) });
+}
+
+/** Returns whether an xT has the status `until` or a later one, and its results. Throws if it has failed. */
+function hasReached(xt: XtState, until: XtProgress, abi?: Abi): xt is CommittedXt {
+  if (xt.status === 'BROKEN') throw new XtBrokenError(xt);
+  if (hasFailed(xt)) throw new XtFailedError(xt, abi);
+  return xt.results !== undefined && PROGRESS.indexOf(xt.status as XtProgress) >= PROGRESS.indexOf(until);
 }
 
 export function watchXt(network: Network, { xtId, onChange, onError }: WatchXtParameters): () => void {

@@ -2,6 +2,7 @@ import {
   BaseError, type Hash, type Hex, concat, numberToBytes, sha256, size, toHex,
 } from 'viem';
 import { RequestFailedError, WaitTimeoutError } from './errors.js';
+import type { XtProgress } from './follow.js';
 import { BackOff, type Server, type TimeoutOptions, isForLoad, limited, requestOnce, xtIdOf } from './http.js';
 import type { SignedOrder } from './order.js';
 import type { SignedXt } from './xt.js';
@@ -13,8 +14,7 @@ const FINAL_STATUSES: unknown[] = [400, 409, 413, 422];
 const WITHOUT_EFFECT: unknown[] = ['overloaded', 'queue-full', 'admission-paused', 'rollup-unavailable'];
 
 /**
- * Posts a signed xT or order, which is idempotent, and returns the ID of its xT. Once a request may have had an effect,
- * this repeats it until the server accepts or finally refuses it, because a caller that saw an error would sign again.
+ * Posts a signed xT or order, which is idempotent, and returns the ID of its xT.
  *
  * @param isInDoubt whether the server may have the xT or the order already
  */
@@ -25,12 +25,31 @@ export async function submit(
   options: TimeoutOptions,
   isInDoubt = false,
 ): Promise<Hash> {
+  return (await post((_, signal) => requestOnce(server, path, body, signal), options, isInDoubt)).xtId;
+}
+
+/** Posts a signed xT, and asks the queue to respond when the xT has the status `until`. It may respond earlier. */
+export function submitAndWait(server: Server, xt: SignedXt, until: XtProgress, options: TimeoutOptions) {
+  // Do not wait again after a lost response, because a proxy may have cut the wait short.
+  return post((isInDoubt, signal) => requestOnce(server, isInDoubt ? 'xts' : `xts?wait=${until}`, xt, signal), options);
+}
+
+/**
+ * Sends a request. Once it may have had an effect, this repeats it until the server accepts or finally refuses it,
+ * because a caller that saw an error would sign again.
+ */
+async function post<response extends { xtId: Hash }>(
+  send: (isInDoubt: boolean, signal: AbortSignal) => Promise<response>,
+  options: TimeoutOptions,
+  isInDoubt = false,
+): Promise<response> {
   const backOff = new BackOff();
-  const post = async (signal: AbortSignal) => {
+  const repeat = async (signal: AbortSignal) => {
     for (;;) {
       signal.throwIfAborted();
       try {
-        return xtIdOf(await requestOnce(server, path, body, signal));
+        const response = await send(isInDoubt, signal);
+        return { ...response, xtId: xtIdOf(response) };
       } catch (error) {
         const refusal = error instanceof RequestFailedError && hadNoEffect(error) ? error : undefined;
         isInDoubt = !refusal || (isInDoubt && !FINAL_STATUSES.includes(refusal.status));
@@ -39,7 +58,7 @@ export async function submit(
       }
     }
   };
-  return limited(options, post, (last) => last).catch((error) => {
+  return limited(options, repeat, (last) => last).catch((error) => {
     throw isInDoubt ? new WaitTimeoutError(error) : error;
   });
 }

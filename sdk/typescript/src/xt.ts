@@ -5,6 +5,7 @@ import {
 } from 'viem';
 import { type Binding, type XtTransaction, bindingHash, bound } from './binding.js';
 import { BadResponseError, InvalidInputError, UnsafeAloneError, XtFailedError } from './errors.js';
+import { type CommittedXt, type WaitOptions, checkWaitOptions, submitXtSync } from './follow.js';
 import { ordersAbi, routerAbi } from './generated.js';
 import { type TimeoutOptions, request, xtIdOf } from './http.js';
 import * as check from './input.js';
@@ -246,15 +247,39 @@ export async function sendXt<calls extends readonly unknown[]>(
   network: Network,
   parameters: ({ xt: SignedXt } | (PrepareXtParameters<calls> & Signers)) & TimeoutOptions,
 ): Promise<Hash> {
+  const xt = await signedXtOf(client, network, parameters);
+  return submit(network, 'xts', xt, parameters).catch((error) => {
+    throw about(error, { xtId: idOf(xt), xt });
+  });
+}
+
+export async function sendXtSync<calls extends readonly unknown[]>(
+  client: Client,
+  network: Network,
+  { until, ...parameters }: ({ xt: SignedXt } | (PrepareXtParameters<calls> & Signers)) & WaitOptions,
+): Promise<CommittedXt> {
+  checkWaitOptions({ until });
+  const xt = await signedXtOf(client, network, parameters);
+  const calls = 'calls' in parameters ? parameters.calls as readonly any[] : [];
+  const abi = [...(parameters.abi ?? []), ...calls.flatMap((call) => call.abi ?? [])];
+  return submitXtSync(network, xt, { ...parameters, until, abi }).catch((error) => {
+    throw about(error, { xtId: error?.xtId ?? idOf(xt), xt });
+  });
+}
+
+/** Returns the given signed xT, or prepares and signs the given calls. */
+async function signedXtOf<calls extends readonly unknown[]>(
+  client: Client,
+  network: Network,
+  parameters: ({ xt: SignedXt } | (PrepareXtParameters<calls> & Signers)) & TimeoutOptions,
+): Promise<SignedXt> {
   if ('xt' in parameters && 'calls' in parameters) throw new InvalidInputError('calls', 'cannot be set with `xt`');
   check.timeoutFields.timeout(parameters.timeout, 'timeout');
   const xt = 'xt' in parameters
     ? parameters.xt
     : await signXt(client, network, { ...parameters, prepared: await prepareXt(client, network, parameters) });
   checkSignedXt(xt, 'xt');
-  return submit(network, 'xts', xt, parameters).catch((error) => {
-    throw about(error, { xtId: idOf(xt), xt });
-  });
+  return xt;
 }
 
 function ownCall(client: Client, call: any, index: number): OwnCall {

@@ -84,3 +84,51 @@ test('an unresponsive network ends the wait at the timeout or at the signal, and
   await assert.rejects(client.waitForXt({ xtId, signal: AbortSignal.abort() }), { name: 'AbortError' });
   await assert.rejects(client.waitForXt({ xtId: id(2) }), { status: 404 });
 });
+
+const xt = { transactions: [{ chainId: A, rawTransactions: ['0xdead'] }] };
+const waited = (...timeline) => ({ xtId, ...report(...timeline) });
+
+test('sendXtSync submits and waits in one request', async (t) => {
+  const { client, sentTo } = await start(t, {
+    'xts?wait=COMMITTED': () => waited(queued, committed),
+    'xts?wait=INCLUDED': inSequence(
+      waited(queued, committed, corrected, event(4, 'INCLUDED')),
+      waited(queued, event(2, 'ABORTED', { reason: seatTaken })),
+    ),
+  });
+  assert.deepEqual((await client.sendXtSync({ xt, until: 'COMMITTED' })).results, results(1));
+  const late = await client.sendXtSync({ xt });
+  assert.deepEqual([late.xtId, late.status, late.results, late.corrected], [xtId, 'INCLUDED', results(2), true]);
+  await assert.rejects(client.sendXtSync({ xt, abi }), { xtId, xt, status: 'ABORTED', message: /seat taken/ });
+  assert.deepEqual(sentTo(`xts/${xtId}`), []);
+});
+
+for (const [when, early] of Object.entries({
+  'the queue does not wait': { xtId, status: 'QUEUED' },
+  'the wait is over': waited(queued),
+  'the results are late': waited(queued, event(2, 'COMMITTED')),
+  'the response is lost': (response) => response.socket.destroy(),
+})) {
+  test(`sendXtSync follows the event stream if ${when}`, async (t) => {
+    t.mock.method(Math, 'random', () => 0);
+    const { client } = await start(t, {
+      'xts?wait=COMMITTED': () => early,
+      xts: () => ({ xtId, status: 'QUEUED' }),
+      [`xts/${xtId}`]: () => report(queued),
+      [`xts/${xtId}/events`]: () => stream([queued, committed]),
+    });
+    assert.deepEqual((await client.sendXtSync({ xt, until: 'COMMITTED' })).results, results(1));
+  });
+}
+
+test('the timeout of sendXtSync covers the request and the stream, and its error resumes', async (t) => {
+  const { client } = await start(t, {
+    'xts?wait=INCLUDED': inSequence(waited(queued), () => {}),
+    [`xts/${xtId}`]: () => report(queued),
+    [`xts/${xtId}/events`]: () => stream([queued]),
+  });
+  for (const _ of ['stream', 'request']) {
+    await assert.rejects(client.sendXtSync({ xt, timeout: 200 }), { name: 'WaitTimeoutError', xt });
+  }
+  await assert.rejects(client.sendXtSync({ xt, until: 'final' }), { name: 'InvalidInputError', field: 'until' });
+});

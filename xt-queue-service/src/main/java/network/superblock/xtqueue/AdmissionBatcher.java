@@ -151,7 +151,7 @@ public final class AdmissionBatcher implements AutoCloseable {
   }
 
   private void result(PendingAdmission waiting, AdmissionResult admission) {
-    if (admission instanceof AdmissionResult.Queued(var xt)) {
+    if (admission instanceof AdmissionResult.Queued(var xt, _)) {
       tracer.admitted(xt, waiting.request().xt().receivedAt());
     }
     waiting.result().complete(admission);

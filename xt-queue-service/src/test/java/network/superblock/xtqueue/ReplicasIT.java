@@ -18,7 +18,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import network.superblock.api.ApiJson;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.XtSubmission;
@@ -28,6 +30,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.CallerName;
+import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import network.superblock.xtqueue.admission.Overload;
@@ -56,6 +59,7 @@ class ReplicasIT {
     var other = clientOf(second);
     try (var publisher = new TestPublisher(network)) {
       bothAdmitAndOneOffers(publisher, one, other);
+      aSubmissionWaitsAtTheOther(publisher, RunningService.of(second).raw());
       theOtherRefusesWhileTheLeaderReportsAnOverload(publisher, first, other);
       var waiting = offersAreOpenWhenTheLeaderStops(publisher, first, one, other);
       theOtherTakesOver(publisher, other, waiting);
@@ -88,6 +92,25 @@ class ReplicasIT {
     }
     assertThat(publisher.startsOf(here.id())).isEqualTo(1);
     assertThat(publisher.startsOf(there.id())).isEqualTo(1);
+  }
+
+  private static void aSubmissionWaitsAtTheOther(TestPublisher publisher, RawHttp other) {
+    var xt = new Wallet(37).xt(A, B);
+    var body = ApiJson.MAPPER.writeValueAsString(XtSubmission.of(xt));
+    var waiting =
+        CompletableFuture.supplyAsync(() -> other.post("/api/v1/xts?wait=COMMITTED", body));
+    publisher.commitAll(List.of(xt.id()));
+
+    var first = waiting.join();
+    assertThat(first.status()).isEqualTo(202);
+    assertThat(first.json().get("status").asString()).isEqualTo("COMMITTED");
+    assertThat(first.json().findValuesAsString("event"))
+        .containsExactly("QUEUED", "STARTED", "COMMITTED");
+    var again = other.post("/api/v1/xts?wait=COMMITTED", body);
+    assertThat(again.status()).isEqualTo(200);
+    assertThat(again.json()).isEqualTo(first.json());
+    assertThat(other.post("/api/v1/xts?wait=soon", body).status()).isEqualTo(400);
+    publisher.makeBlocks();
   }
 
   private void theOtherRefusesWhileTheLeaderReportsAnOverload(

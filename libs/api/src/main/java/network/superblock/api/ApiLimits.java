@@ -50,6 +50,9 @@ public final class ApiLimits {
   /** The default interval between keep-alive comments on an idle event stream. */
   public static final int KEEP_ALIVE_SECONDS = 10;
 
+  /** How long a submission waits for a status. An event stream may be silent for as long. */
+  public static final Duration SUBMISSION_WAIT = Duration.ofSeconds(KEEP_ALIVE_SECONDS);
+
   /** Clients' idle timeout for event streams. The TypeScript SDK has a copy. */
   public static final Duration STREAM_IDLE_TIMEOUT =
       streamIdleTimeout(Duration.ofSeconds(KEEP_ALIVE_SECONDS));

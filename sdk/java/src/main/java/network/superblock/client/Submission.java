@@ -4,7 +4,6 @@ import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Set;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
 import network.superblock.protocol.XtId;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +14,14 @@ import org.springframework.core.NestedRuntimeException;
  * repeated until the server accepts or finally refuses it, because a caller that saw an error would
  * sign again.
  */
-final class Submission {
+final class Submission<T> {
+
+  /** Sends the request once. */
+  interface Request<T> {
+
+    /** Returns the response. {@code isInDoubt} says whether an earlier one may have been lost. */
+    T send(boolean isInDoubt);
+  }
 
   /** The statuses with which a server refuses a request after it has looked for an earlier copy. */
   private static final Set<Integer> FINAL_STATUSES = Set.of(400, 409, 413, 422);
@@ -24,7 +30,7 @@ final class Submission {
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("overloaded", "queue-full", "admission-paused", "rollup-unavailable");
 
-  private final Supplier<XtId> request;
+  private final Request<T> request;
   private final Retries retries;
   private final Duration overloadLimit;
 
@@ -33,23 +39,23 @@ final class Submission {
    *
    * @param overloadLimit how long to retry while every request was rejected because of load
    */
-  Submission(Supplier<XtId> request, Retries retries, Duration overloadLimit) {
+  Submission(Request<T> request, Retries retries, Duration overloadLimit) {
     this.request = request;
     this.retries = retries;
     this.overloadLimit = overloadLimit;
   }
 
   /**
-   * Posts the request, and returns the ID of its xT.
+   * Posts the request, and returns its response.
    *
    * @param xt the ID for exceptions to carry; null for an order that has no xT yet
    * @param wasPosted whether the server may have the xT or the order already
    */
-  XtId post(@Nullable XtId xt, boolean wasPosted) {
+  T post(@Nullable XtId xt, boolean wasPosted) {
     var isInDoubt = wasPosted;
     while (true) {
       try {
-        return request.get();
+        return request.send(isInDoubt);
       } catch (ApiException failure) {
         isInDoubt = !hadNoEffect(failure) || (isInDoubt && !isFinal(failure));
         var asked = failure instanceof ApiException.Refused it ? it.retryAfter() : Duration.ZERO;

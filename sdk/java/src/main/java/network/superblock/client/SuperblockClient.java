@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.network.NetworkReport;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.SubmissionReport;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
@@ -27,7 +29,10 @@ import okhttp3.Interceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.PostExchange;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 import org.springframework.web.util.UriComponentsBuilder;
 import reactor.core.publisher.Flux;
@@ -50,6 +55,13 @@ public final class SuperblockClient {
   interface ConsoleApi {
     @GetExchange("/api/v1/network")
     NetworkReport network();
+  }
+
+  /** The queue's submission, which waits for the status {@code wait} unless that is null. */
+  interface SubmissionApi {
+    @PostExchange("/api/v1/xts")
+    SubmissionReport submit(
+        @RequestBody XtSubmission xt, @RequestParam(required = false) @Nullable StatusName wait);
   }
 
   private final URI url;
@@ -208,7 +220,7 @@ public final class SuperblockClient {
    * @throws XtException as {@link XtSigner#sign} does
    */
   public XtId send(UnsignedXt calls, XtSigner signer) {
-    return submit(signer.sign(calls, withBackOff(() -> xts().prepare(calls))));
+    return submit(sign(calls, signer));
   }
 
   /**
@@ -228,9 +240,51 @@ public final class SuperblockClient {
    */
   public XtId submit(XtRequest xt, Duration timeout) {
     var body = XtSubmission.of(xt);
-    Supplier<XtId> request = () -> requireNonNull(xts().submit(body).getBody()).xtId();
-    return new Submission(request, new Retries(timeout), this.timeout)
+    Submission.Request<XtId> request = _ -> requireNonNull(xts().submit(body).getBody()).xtId();
+    return new Submission<>(request, new Retries(timeout), this.timeout)
         .post(xt.id(), /* wasPosted= */ false);
+  }
+
+  /**
+   * Prepares, signs and submits calls as {@link #send} does, and waits until the xT is {@code
+   * INCLUDED}. It throws as {@link #send} and {@link #waitFor(XtId)} do.
+   */
+  public SubmissionReport sendAndWait(UnsignedXt calls, XtSigner signer) {
+    return submitAndWait(sign(calls, signer), StatusName.INCLUDED, NO_TIMEOUT);
+  }
+
+  /**
+   * Submits a signed xT, and waits until it has the status {@code goal}, or a later one on its way
+   * to L1. That usually takes one request. It throws as {@link #submit(XtRequest, Duration)} and
+   * {@link #waitFor(XtId, StatusName, Duration)} do.
+   */
+  public SubmissionReport submitAndWait(XtRequest xt, StatusName goal, Duration timeout) {
+    return submitAndWait(xt, goal, timeout, _ -> {});
+  }
+
+  /**
+   * Submits a signed xT and waits for {@code goal}, reporting each event since its last submission.
+   *
+   * @param onEvent runs once for each event and in their order, at first up to 10 s late
+   */
+  public SubmissionReport submitAndWait(
+      XtRequest xt, StatusName goal, Duration timeout, Consumer<EventReport> onEvent) {
+    var body = XtSubmission.of(xt);
+    var retries = new Retries(timeout);
+    // Do not wait again after a lost response, because a proxy may have cut the wait short.
+    Submission.Request<SubmissionReport> request =
+        isInDoubt ->
+            api(SubmissionApi.class)
+                .submit(body, !isInDoubt && outlastsWait(retries) ? goal : null);
+    var report =
+        new Submission<>(request, retries, this.timeout).post(xt.id(), /* wasPosted= */ false);
+    var timeline = report.timeline();
+    if (timeline != null && report.status().hasReached(goal)) {
+      timeline.forEach(onEvent);
+      return report;
+    }
+    var followed = waitFor(report.xtId(), goal, retries.remaining(), onEvent);
+    return new SubmissionReport(followed.xtId(), followed.status(), followed.timeline());
   }
 
   /**
@@ -359,9 +413,19 @@ public final class SuperblockClient {
     return !code.isEmpty() && !code.toHex().startsWith("ef0100");
   }
 
-  private Submission submissionOf(SignedOrder signed, Retries retries) {
-    return new Submission(
-        () -> requireNonNull(relayer().relay(signed).getBody()).xtId(), retries, timeout);
+  private XtRequest sign(UnsignedXt calls, XtSigner signer) {
+    return signer.sign(calls, withBackOff(() -> xts().prepare(calls)));
+  }
+
+  /** Returns whether a request may take as long as the queue lets a submission wait. */
+  private boolean outlastsWait(Retries retries) {
+    return Stream.of(timeout, retries.remaining())
+        .allMatch(limit -> limit.compareTo(ApiLimits.SUBMISSION_WAIT) > 0);
+  }
+
+  private Submission<XtId> submissionOf(SignedOrder signed, Retries retries) {
+    return new Submission<>(
+        _ -> requireNonNull(relayer().relay(signed).getBody()).xtId(), retries, timeout);
   }
 
   private XtFollower follower(XtId xt) {

@@ -32,6 +32,7 @@ import network.superblock.api.ApiJson;
 import network.superblock.api.Problem;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.AdmissionReport;
+import network.superblock.api.xt.EventReport;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -451,6 +452,47 @@ class SuperblockClientTest {
   }
 
   @Test
+  void oneRequestSubmitsAndWaits() {
+    responses.add(waited(COMMITTED));
+    var events = new CopyOnWriteArrayList<EventReport>();
+
+    var report = client.submitAndWait(SIGNED, COMMITTED, LONG, events::add);
+
+    assertThat(report.status()).isEqualTo(COMMITTED);
+    assertThat(events).hasSize(1).isEqualTo(report.timeline());
+    assertThat(requests).containsExactly("/api/v1/xts?wait=COMMITTED null");
+    assertThat(resumedAfter).isEmpty();
+  }
+
+  @Test
+  void theStreamTakesOverFromASubmissionThatReturnsEarly() {
+    for (var early : List.of(accepted(XT), waited(QUEUED))) {
+      responses.addAll(List.of(early, report(COMMITTED)));
+      streams.add(begun(200, EVENTS, event(1, QUEUED) + event(2, COMMITTED)));
+      var events = new CopyOnWriteArrayList<EventReport>();
+
+      assertThat(client.submitAndWait(SIGNED, COMMITTED, LONG, events::add).status())
+          .isEqualTo(COMMITTED);
+      assertThat(events).map(EventReport::id).containsExactly(1L, 2L);
+    }
+  }
+
+  @Test
+  void aSubmissionDoesNotWaitAfterALostResponseOrBeyondItsTimeout() {
+    responses.addAll(List.of(LOST, accepted(XT), report(StatusName.ABORTED), accepted(XT)));
+    streams.add(begun(200, EVENTS, event(1, StatusName.ABORTED)));
+    streams.add(begun(200, EVENTS, event(1, QUEUED)));
+
+    assertThatThrownBy(() -> client.submitAndWait(SIGNED, COMMITTED, LONG))
+        .isInstanceOf(XtException.Ended.class);
+    assertThatThrownBy(() -> client.submitAndWait(SIGNED, COMMITTED, Duration.ZERO))
+        .isInstanceOf(XtException.TimedOut.class);
+    assertThat(requests)
+        .filteredOn(request -> !request.contains(XT.toString()))
+        .containsExactly("/api/v1/xts?wait=COMMITTED null", "/api/v1/xts null", "/api/v1/xts null");
+  }
+
+  @Test
   void aWaitForAnUnknownXtFailsAtOnce() {
     streams.add(problem(404, "not-found", "No such xT"));
 
@@ -477,6 +519,12 @@ class SuperblockClientTest {
 
   private static HttpHandler accepted(XtId xt) {
     return whole(202, JSON, "{'xtId': '%s', 'status': 'QUEUED'}".formatted(xt));
+  }
+
+  private static HttpHandler waited(StatusName status) {
+    var event = event(1, status).replace("id:1\ndata:", "");
+    return whole(
+        202, JSON, "{'xtId': '%s', 'status': '%s', 'timeline': [%s]}".formatted(XT, status, event));
   }
 
   private static HttpHandler overloaded(String retryAfter) {

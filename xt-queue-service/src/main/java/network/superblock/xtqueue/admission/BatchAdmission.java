@@ -112,7 +112,7 @@ public final class BatchAdmission {
       stored.reputations().stake(signed);
     }
     enter(id, request, clearance, stored.reputations().stakeOf(signed));
-    return new AdmissionResult.Queued(id);
+    return new AdmissionResult.Queued(id, isResent);
   }
 
   public List<NewXt> entered() {

@@ -1,5 +1,7 @@
 package network.superblock.xtqueue.http;
 
+import static java.util.Objects.requireNonNull;
+
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -14,6 +16,7 @@ import network.superblock.api.Page;
 import network.superblock.api.order.RelayHeaders;
 import network.superblock.api.xt.LegCalls;
 import network.superblock.api.xt.StatusResponse;
+import network.superblock.api.xt.SubmissionReport;
 import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.ethereum.Address;
@@ -37,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -53,23 +57,31 @@ import reactor.core.publisher.Mono;
 @RequestMapping("/api/v1/xts")
 class XtController implements DeclaresProblems {
 
+  private static final String WAIT =
+      "delays the response until the xT has reached this status or has ended, for at most "
+          + ApiLimits.KEEP_ALIVE_SECONDS
+          + " s";
+
   private final AdmissionBatcher admissions;
   private final XtReports reports;
   private final XtCalls calls;
   private final ReportRepository rows;
   private final UnknownXts unknown;
+  private final XtFeed feed;
 
   XtController(
       AdmissionBatcher admissions,
       XtReports reports,
       XtCalls calls,
       ReportRepository rows,
-      UnknownXts unknown) {
+      UnknownXts unknown,
+      XtFeed feed) {
     this.admissions = admissions;
     this.reports = reports;
     this.calls = calls;
     this.rows = rows;
     this.unknown = unknown;
+    this.feed = feed;
   }
 
   @Override
@@ -84,8 +96,30 @@ class XtController implements DeclaresProblems {
           "An xT that has ended without being committed may be submitted again, unless it was cancelled.")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
-  Mono<ResponseEntity<StatusResponse>> submit(
-      @RequestBody XtSubmission body, ServerWebExchange exchange) {
+  Mono<ResponseEntity<SubmissionReport>> submit(
+      @RequestBody XtSubmission body,
+      @Parameter(description = WAIT) @RequestParam(required = false) @Nullable StatusName wait,
+      ServerWebExchange exchange) {
+    if (wait == null) {
+      return admit(body, exchange).map(XtController::toResponse);
+    }
+    return Mono.using(
+        feed::listen,
+        listener ->
+            admit(body, exchange)
+                .flatMap(result -> {
+                  var response = toResponse(result);
+                  var xt = requireNonNull(response.getBody()).xtId();
+                  var isNew = result.equals(new AdmissionResult.Queued(xt, false));
+                  return feed.await(listener, xt, isNew, wait)
+                      .filter(events -> !events.isEmpty())
+                      .map(events -> new SubmissionReport(xt, events.getLast().status(), events))
+                      .map(report -> toResponse(response.getStatusCode(), report))
+                      .defaultIfEmpty(response);
+                }));
+  }
+
+  private Mono<AdmissionResult> admit(XtSubmission body, ServerWebExchange exchange) {
     var caller = Caller.of(exchange);
     var origin =
         new XtOrigin(
@@ -99,17 +133,18 @@ class XtController implements DeclaresProblems {
               && reason == AdmissionRefusal.OVERLOADED) {
             exchange.getResponse().getHeaders().set(HttpHeaders.RETRY_AFTER, "1");
           }
-        })
-        .map(XtController::toResponse);
+        });
   }
 
   @PostMapping(consumes = "application/x-protobuf")
   @Operation(operationId = "submit")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
-  Mono<ResponseEntity<StatusResponse>> submitProtobuf(
-      @RequestBody byte[] body, ServerWebExchange exchange) {
-    return submit(ProtobufSubmissionReader.read(body), exchange);
+  Mono<ResponseEntity<SubmissionReport>> submitProtobuf(
+      @RequestBody byte[] body,
+      @Parameter(description = WAIT) @RequestParam(required = false) @Nullable StatusName wait,
+      ServerWebExchange exchange) {
+    return submit(ProtobufSubmissionReader.read(body), wait, exchange);
   }
 
   @GetMapping("/{xtId}")
@@ -193,21 +228,22 @@ class XtController implements DeclaresProblems {
     return user == null ? List.of() : List.of(parameter(user, Address::fromHex));
   }
 
-  private static ResponseEntity<StatusResponse> toResponse(AdmissionResult admission) {
+  private static ResponseEntity<SubmissionReport> toResponse(AdmissionResult admission) {
     return switch (admission) {
-      case AdmissionResult.Queued(var xt) -> toResponse(HttpStatus.ACCEPTED, xt, StatusName.QUEUED);
+      case AdmissionResult.Queued(var xt, _) ->
+          toResponse(HttpStatus.ACCEPTED, new SubmissionReport(xt, StatusName.QUEUED, null));
       case AdmissionResult.AlreadyKnown(var xt, var status) ->
-          toResponse(HttpStatus.OK, xt, status);
+          toResponse(HttpStatus.OK, new SubmissionReport(xt, status, null));
       case AdmissionResult.Refused(var reason, var detail) ->
           throw RefusalProblems.of(reason).exception(detail);
     };
   }
 
-  private static ResponseEntity<StatusResponse> toResponse(
-      HttpStatus status, XtId xt, StatusName xtStatus) {
+  private static ResponseEntity<SubmissionReport> toResponse(
+      HttpStatusCode status, SubmissionReport report) {
     return ResponseEntity.status(status)
-        .location(URI.create("/api/v1/xts/" + xt))
-        .body(new StatusResponse(xt, xtStatus));
+        .location(URI.create("/api/v1/xts/" + report.xtId()))
+        .body(report);
   }
 
   private static <A, B> B parameter(A value, Function<A, B> parse) {

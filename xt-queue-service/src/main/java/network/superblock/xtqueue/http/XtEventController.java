@@ -3,13 +3,9 @@ package network.superblock.xtqueue.http;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Duration;
 import network.superblock.api.xt.EventReport;
-import network.superblock.protocol.XtId;
-import network.superblock.service.http.EventHistory;
 import network.superblock.service.http.EventStreams;
 import network.superblock.service.http.NewEventSignal;
-import network.superblock.service.http.StreamEvent;
 import network.superblock.service.postgres.PrunedEvents;
-import network.superblock.service.postgres.ReadPool;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
@@ -29,33 +25,23 @@ import reactor.core.publisher.Mono;
 @RequestMapping(path = "/api/v1/xts", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 class XtEventController {
 
-  /** A new event stream starts at the xT's latest submission, omitting earlier outcomes. */
-  private static final long FROM_ADMISSION = -1;
-
   private final ReportRepository reader;
-  private final UnknownXts unknown;
   private final Duration retention;
   private final EventStreams streams;
   private final NewEventSignal newEvents;
-  private final EventStreams.SubjectStreams<XtId, EventReport> byXt;
+  private final XtFeed feed;
 
   XtEventController(
       ReportRepository reader,
-      UnknownXts unknown,
       XtQueueProperties queue,
       EventStreams streams,
-      NewEventSignal newEvents) {
+      NewEventSignal newEvents,
+      XtFeed feed) {
     this.reader = reader;
-    this.unknown = unknown;
     this.retention = queue.retention();
     this.streams = streams;
     this.newEvents = newEvents;
-    EventHistory<EventRow> all =
-        (after, limit) ->
-            reader.events(after, limit).map(row -> new StreamEvent<>(row.id(), row.name(), row));
-    this.byXt =
-        streams.bySubject(
-            Mono.defer(reader::lastEventId), all, EventRow::xtId, EventRow::report, newEvents);
+    this.feed = feed;
   }
 
   @GetMapping("/events")
@@ -83,18 +69,7 @@ class XtEventController {
   Flux<ServerSentEvent<EventReport>> events(
       @PathVariable String xtId,
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
-    var id = XtController.parse(xtId);
-    var from = EventStreams.lastEventId(lastEventId, FROM_ADMISSION);
-    var sinceAdmission = reader.sinceAdmission(id).switchIfEmpty(unknown.notFound(id));
-    EventHistory<EventReport> history =
-        (after, limit) ->
-            (after == FROM_ADMISSION
-                    ? sinceAdmission.take(limit)
-                    : reader.eventsOf(id, after, limit))
-                .map(EventRow::streamed)
-                .as(ReadPool::run);
-    var stream = byXt.after(id, from, streams.shared(id, history), EventReport::hasEnded);
-    // Look up the xT even when a client resumes its event stream, so an unknown xT gives a 404.
-    return from == FROM_ADMISSION ? stream : sinceAdmission.thenMany(stream);
+    return feed.stream(
+        XtController.parse(xtId), EventStreams.lastEventId(lastEventId, XtFeed.FROM_ADMISSION));
   }
 }

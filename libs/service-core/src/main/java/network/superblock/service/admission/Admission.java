@@ -109,7 +109,7 @@ public final class Admission implements WebFilter, Ordered {
     var served =
         hasDatabase && isApiRead(request)
             ? Mono.defer(() -> reads.serve(caller, exchange, handler))
-            : handler;
+            : isWaiting(request) ? reads.serveLater(caller, handler, () -> {}) : handler;
     if (!isStream(request)) {
       return served;
     }
@@ -137,7 +137,14 @@ public final class Admission implements WebFilter, Ordered {
 
   private static boolean isStream(ServerHttpRequest request) {
     return segmentFromEnd(request, 1).equals("events")
+        || isWaiting(request)
         || "websocket".equalsIgnoreCase(request.getHeaders().getUpgrade());
+  }
+
+  /** Returns true for a submission that waits for its xT, which counts as that xT's stream. */
+  private static boolean isWaiting(ServerHttpRequest request) {
+    return request.getMethod().equals(HttpMethod.POST)
+        && request.getQueryParams().containsKey("wait");
   }
 
   /** Returns true for every event stream except {@code xts/{xtId}/events}. */

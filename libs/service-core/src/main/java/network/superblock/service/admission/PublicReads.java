@@ -35,19 +35,25 @@ final class PublicReads {
     Runnable end = () -> ended.complete(true);
     exchange.getAttributes().put(PublicReads.class.getName(), end);
     exchange.getResponse().beforeCommit(() -> Mono.fromRunnable(end));
+    var began = Sinks.<Void>empty();
+    var served =
+        Mono.firstWithSignal(began.asMono(), queue(caller, ended::join, began).then())
+            .then(handler)
+            .doFinally(_ -> end.run());
+    return serveLater(caller, served, end);
+  }
+
+  /** Gives a handler the {@link ReadQueue} of its caller, for the reads of an event stream. */
+  Mono<Void> serveLater(CallerName caller, Mono<Void> handler, Runnable beforeRead) {
     var later =
         new ReadQueue() {
           @Override
           public <T> Mono<T> run(Callable<T> read) {
-            end.run();
+            beforeRead.run();
             return queue(caller, read, Sinks.empty());
           }
         };
-    var began = Sinks.<Void>empty();
-    return Mono.firstWithSignal(began.asMono(), queue(caller, ended::join, began).then())
-        .then(handler)
-        .doFinally(_ -> end.run())
-        .contextWrite(context -> context.put(ReadQueue.class, later));
+    return handler.contextWrite(context -> context.put(ReadQueue.class, later));
   }
 
   static void endTurn(ServerWebExchange exchange) {

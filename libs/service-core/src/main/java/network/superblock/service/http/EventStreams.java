@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import network.superblock.api.ApiLimits;
 import network.superblock.service.lifecycle.Failures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -140,6 +141,29 @@ public final class EventStreams {
      */
     Flux<ServerSentEvent<T>> after(
         S subject, long id, EventHistory<T> history, Predicate<T> isFinal);
+
+    /**
+     * Starts to buffer the live events of all subjects. A request calls it before it stores a
+     * subject's first event, so that it needs no query to catch up.
+     */
+    Listener<S, T> listen();
+  }
+
+  /** The live events since {@link SubjectStreams#listen}, for one request. */
+  public interface Listener<S, T> extends AutoCloseable {
+
+    /**
+     * Collects a subject's events after {@code id}, until {@code isFinal} holds for the latest.
+     * Returns the events so far after {@link ApiLimits#SUBMISSION_WAIT}, if a read fails, or if the
+     * service stops.
+     *
+     * @param isNew whether the subject had no event when the listener started
+     */
+    Mono<List<T>> await(
+        S subject, long id, EventHistory<T> history, boolean isNew, Predicate<T> isFinal);
+
+    @Override
+    void close();
   }
 
   /**
@@ -172,17 +196,51 @@ public final class EventStreams {
             .refCount(1, keepAlive);
     Function<StreamEvent<R>, StreamEvent<T>> converted =
         it -> new StreamEvent<>(it.id(), it.type(), convert.apply(it.data()));
-    return (subject, id, history, isFinal) -> {
-      var own =
-          changes
-              .filter(events -> events.isEmpty() || events.containsKey(subject))
-              .map(events ->
-                  events.getOrDefault(subject, List.of()).stream().map(converted).toList());
-      // Subscribe to the live events before the first query, so that none is missed.
-      return serve(
-          follow(id, history, own.mergeWith(Mono.just(List.of())).onBackpressureBuffer(CHUNK))
-              .takeUntil(chunk -> !chunk.isEmpty() && isFinal.test(chunk.getLast().data())));
+    return new SubjectStreams<>() {
+      @Override
+      public Flux<ServerSentEvent<T>> after(
+          S subject, long id, EventHistory<T> history, Predicate<T> isFinal) {
+        // Subscribe to the live events before the first query, so that none is missed.
+        var own = select(changes, subject).mergeWith(Mono.just(List.of()));
+        return serve(until(isFinal, follow(id, history, own.onBackpressureBuffer(CHUNK), false)));
+      }
+
+      @Override
+      public Listener<S, T> listen() {
+        var buffer = Sinks.many().unicast().<Map<S, List<StreamEvent<R>>>>onBackpressureBuffer();
+        var subscription = changes.subscribe(buffer::tryEmitNext);
+        return new Listener<>() {
+          @Override
+          public Mono<List<T>> await(
+              S subject, long id, EventHistory<T> history, boolean isNew, Predicate<T> isFinal) {
+            var own = select(buffer.asFlux(), subject);
+            var updates = isNew ? own : own.startWith(Mono.just(List.of()));
+            return until(isFinal, follow(id, history, updates, isNew))
+                .take(ApiLimits.SUBMISSION_WAIT)
+                .takeUntilOther(end.asMono())
+                .onErrorComplete()
+                .<List<T>>collect(
+                    ArrayList::new, (all, chunk) -> chunk.forEach(it -> all.add(it.data())));
+          }
+
+          @Override
+          public void close() {
+            subscription.dispose();
+          }
+        };
+      }
+
+      private Flux<List<StreamEvent<T>>> select(Flux<Map<S, List<StreamEvent<R>>>> all, S subject) {
+        return all.filter(events -> events.isEmpty() || events.containsKey(subject))
+            .map(
+                events -> events.getOrDefault(subject, List.of()).stream().map(converted).toList());
+      }
     };
+  }
+
+  private static <T> Flux<List<StreamEvent<T>>> until(
+      Predicate<T> isFinal, Flux<List<StreamEvent<T>>> chunks) {
+    return chunks.takeUntil(chunk -> !chunk.isEmpty() && isFinal.test(chunk.getLast().data()));
   }
 
   private <T> Flux<List<StreamEvent<T>>> chunks(
@@ -191,19 +249,21 @@ public final class EventStreams {
     // each keep-alive find the events that another replica has stored.
     var reads =
         Flux.merge(updates.ticks(), Flux.interval(keepAlive).onBackpressureDrop().startWith(0L));
-    return follow(id, history, reads.map(_ -> List.<StreamEvent<T>>of()).onBackpressureLatest());
+    return follow(
+        id, history, reads.map(_ -> List.<StreamEvent<T>>of()).onBackpressureLatest(), false);
   }
 
   /**
    * Emits each stored or live event after {@code id} exactly once, in batches.
    *
    * @param updates batches of live events; an empty batch triggers a read of the stored events
+   * @param isCaughtUp whether no event was stored before the first update, so none must be read
    */
   private static <T> Flux<List<StreamEvent<T>>> follow(
-      long id, EventHistory<T> history, Flux<List<StreamEvent<T>>> updates) {
+      long id, EventHistory<T> history, Flux<List<StreamEvent<T>>> updates, boolean isCaughtUp) {
     return Flux.defer(() -> {
       var seen = new AtomicLong(id);
-      var hasRead = new AtomicBoolean();
+      var hasRead = new AtomicBoolean(isCaughtUp);
       Consumer<List<StreamEvent<T>>> note = chunk -> chunk.forEach(event -> seen.set(event.id()));
       var next = Mono.defer(() -> history.after(seen.get(), CHUNK).collectList()).doOnNext(note);
       return updates.concatMap(

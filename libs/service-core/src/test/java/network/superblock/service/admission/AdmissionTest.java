@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.superblock.service.http.HttpProperties;
@@ -97,6 +98,21 @@ class AdmissionTest {
     assertThat(admitted(share + 5, () -> send(get(GREEDY, path), ENDLESS))).isEqualTo(share);
     assertThat(send(get(OTHER, path), ENDLESS)).isNotDone();
     assertThat(send(get(GREEDY, "/api/v1/xts"), DONE)).isCompleted();
+  }
+
+  @Test
+  void aSubmissionThatWaitsCountsAsAStreamAndReadsInItsCallersQueue() {
+    Function<String, MockServerHttpRequest> waiting =
+        caller ->
+            MockServerHttpRequest.post("/api/v1/xts?wait=COMMITTED")
+                .header("X-Forwarded-For", caller)
+                .header("Content-Length", "2")
+                .body("{}");
+    assertThat(admitted(4_090, () -> send(get(GREEDY, "/api/v1/xts/0x01/events"), ENDLESS)))
+        .isEqualTo(4_090);
+
+    assertThat(admitted(10, () -> send(waiting.apply(GREEDY), ENDLESS))).isEqualTo(6);
+    send(waiting.apply(OTHER), replay(() -> true)).join();
   }
 
   @Test

@@ -47,7 +47,7 @@ class EventStreamsTest {
 
   @Test
   void aSubjectsStreamGetsItsNewEventsWithoutReadingThem() {
-    var calm = new EventStreams(new HttpProperties(DataSize.ofMegabytes(1), Duration.ofHours(1)));
+    var calm = calm();
     var byParity = calm.bySubject(Mono.just(0L), events, it -> it % 2, it -> it, news);
     var reads = new AtomicInteger();
     EventHistory<Long> odd =
@@ -66,6 +66,60 @@ class EventStreamsTest {
         .verify();
 
     assertThat(reads).hasValue(0);
+  }
+
+  @Test
+  void aRequestThatListensFirstAwaitsANewSubjectWithoutReadingIt() {
+    var single = calm().bySubject(Mono.just(0L), events, _ -> 0, it -> it, news);
+    EventHistory<Long> unreadable = (_, _) -> Flux.error(new IllegalStateException());
+    try (var _ = single.listen();
+        var listener = single.listen()) {
+      add(1);
+      var awaited = listener.await(0, 0, unreadable, true, it -> it == 3).toFuture();
+      LongStream.rangeClosed(2, 4).forEach(this::add);
+
+      assertThat(awaited).isCompletedWithValue(List.of(1L, 2L, 3L));
+    }
+  }
+
+  @Test
+  void aRequestReadsTheEventsThatItsListenerMayHaveMissed() {
+    var newest = Sinks.<Long>one();
+    var single = calm().bySubject(newest.asMono(), events, _ -> 0, it -> it, news);
+    try (var early = single.listen()) {
+      add(1);
+      var awaited = early.await(0, 0, events, true, _ -> true).toFuture();
+      newest.tryEmitValue(1L);
+      assertThat(awaited).isCompletedWithValue(List.of(1L));
+
+      try (var late = single.listen()) {
+        assertThat(late.await(0, 0, events, false, _ -> true).block()).containsExactly(1L);
+      }
+    }
+  }
+
+  @Test
+  void aWaitReturnsTheEventsSoFarAfterTenSecondsOrWhenTheServiceStops() {
+    var calm = calm();
+    var single = calm.bySubject(Mono.just(0L), events, _ -> 0, it -> it, news);
+    add(1);
+    try (var first = single.listen();
+        var second = single.listen()) {
+      StepVerifier.withVirtualTime(() -> first.await(0, 0, events, false, _ -> false))
+          .expectSubscription()
+          .expectNoEvent(Duration.ofSeconds(10))
+          .expectNext(List.of(1L))
+          .expectComplete()
+          .verify(Duration.ofSeconds(30));
+
+      var awaited = second.await(0, 0, events, false, _ -> false).toFuture();
+      calm.stop();
+      assertThat(awaited).isCompletedWithValue(List.of(1L));
+    }
+  }
+
+  private static EventStreams calm() {
+    return new EventStreams(new HttpProperties(DataSize.ofMegabytes(1), Duration.ofHours(1)));
   }
 
   @Test
@@ -136,7 +190,7 @@ class EventStreamsTest {
 
   @Test
   void manyStreamsShareTheirReadsWithinTheirCallersShare() {
-    var calm = new EventStreams(new HttpProperties(DataSize.ofMegabytes(1), Duration.ofHours(1)));
+    var calm = calm();
     var reads = new AtomicInteger();
     var running = new AtomicInteger();
     var most = new AtomicInteger();

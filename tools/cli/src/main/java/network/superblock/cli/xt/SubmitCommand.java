@@ -2,11 +2,15 @@ package network.superblock.cli.xt;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import network.superblock.api.ApiJson;
+import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
@@ -17,6 +21,8 @@ import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.NetworkOption;
 import network.superblock.cli.command.Output;
 import network.superblock.cli.command.RefusedException;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
 import network.superblock.client.XtException;
 import network.superblock.client.XtSigner;
 import network.superblock.ethereum.Address;
@@ -91,17 +97,27 @@ final class SubmitCommand implements Callable<Integer> {
     }
     // The ID comes first, so that the user has it after any error and after Ctrl-C.
     output.note("Sending xT " + xt.id());
-    var report =
-        wait.follow(
-            queue,
-            xt.id(),
-            (client, limit) -> {
-              var id = client.submit(xt, limit);
-              output.note("Submitted xT " + id);
-              return client.waitFor(id, StatusName.INCLUDED, limit, new XtProgress(output::note));
-            });
+    var report = wait.follow(queue, xt.id(), (client, limit) -> include(client, xt, limit));
     output.print(new Included(report.xtId(), report.status(), report.blocks()));
     return Exit.OK;
+  }
+
+  private XtReport include(SuperblockClient client, XtRequest xt, Duration limit) {
+    var isFirst = new AtomicBoolean(true);
+    Consumer<EventReport> announce =
+        event -> {
+          if (isFirst.getAndSet(false)) {
+            output.note("Submitted xT " + event.xtId());
+          }
+        };
+    var progress = announce.andThen(new XtProgress(output::note));
+    var id = client.submitAndWait(xt, StatusName.INCLUDED, limit, progress).xtId();
+    try {
+      return client.xts().get(id);
+    } catch (ApiException _) {
+      // The xT has run, so an outage must not fail the command. A wait outlasts the outage.
+      return client.waitFor(id, StatusName.INCLUDED, limit);
+    }
   }
 
   private XtRequest signedInFile() throws IOException {
