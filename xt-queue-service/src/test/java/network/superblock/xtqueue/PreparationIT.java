@@ -415,10 +415,14 @@ class PreparationIT {
 
     var json = ApiJson.MAPPER.writeValueAsString(calls);
     Map.of(
-            "\"used\":" + USED, "\"used\":0",
-            "\"inbox\":[]", "\"inbox\":[2000000000]",
-            "\"callers\":[" + A + "]", "\"callers\":[]",
-            "\"chainId\":" + B, "\"chainId\":" + A)
+            "\"used\":" + USED,
+            "\"used\":0",
+            "\"inbox\":[]",
+            "\"inbox\":[2000000000]",
+            "\"callers\":[" + A + "]",
+            "\"callers\":[]",
+            "\"chainId\":" + B,
+            "\"chainId\":" + A)
         .forEach((valid, absurd) ->
             assertProblem(raw.post(PATH, json.replace(valid, absurd)), 400, "malformed-body"));
   }

@@ -2,7 +2,6 @@ package network.superblock.xtqueue.simulation;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;

@@ -136,7 +136,8 @@ final class Quotes {
   static List<QuotedLeg> legsOf(UnsignedXt xt, XtQuote quote, Address mailbox) {
     var legs = new ArrayList<QuotedLeg>();
     var gas = quote.calls().stream().map(QuotedCall::gas).toList();
-    legs.add(new QuotedLeg(xt.legs().getFirst(), round(quote, quote.chainId(), quote.inbox()), gas));
+    legs.add(
+        new QuotedLeg(xt.legs().getFirst(), round(quote, quote.chainId(), quote.inbox()), gas));
     for (var added : quote.addedLegs()) {
       var call =
           ServeLegs.serveCall(

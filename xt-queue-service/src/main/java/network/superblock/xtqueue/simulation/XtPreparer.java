@@ -60,7 +60,8 @@ import reactor.core.publisher.Mono;
 
 /**
  * Simulates a user's unsigned calls on several rollups, and turns them into an xT that is ready to
- * sign. A quote from an earlier simulation can replace the simulation. Reserves no nonces or capacity. Thread-safe.
+ * sign. A quote from an earlier simulation can replace the simulation. Reserves no nonces or
+ * capacity. Thread-safe.
  */
 @Component
 public final class XtPreparer {
@@ -198,7 +199,13 @@ public final class XtPreparer {
                             senders,
                             checksFunds,
                             ready ->
-                                bound(ready, bindingOf(ready, deadline), format, unsafe, null, true))));
+                                bound(
+                                    ready,
+                                    bindingOf(ready, deadline),
+                                    format,
+                                    unsafe,
+                                    null,
+                                    true))));
   }
 
   /**
@@ -408,9 +415,7 @@ public final class XtPreparer {
     Mono<Long> pending =
         own.contains(sender.pending())
             ? sequencers.ask(
-                account.chain(),
-                requester,
-                rpc -> LegPricing.pendingNonce(rpc, account.signer()))
+                account.chain(), requester, rpc -> LegPricing.pendingNonce(rpc, account.signer()))
             : Mono.just(sender.pending());
     return pending.map(it -> Map.entry(account, new Sender(it, own, sender.balance())));
   }

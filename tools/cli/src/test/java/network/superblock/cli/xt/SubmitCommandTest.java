@@ -217,7 +217,8 @@ class SubmitCommandTest {
     var binding = new PreparedXt.Binding("devnet", xt.binding().hash(), deadline.getEpochSecond());
     network.canned.put(
         "/api/v1/xts/prepare",
-        StubResponses.json(new PreparedXt(true, null, binding, legs, List.of(unsafeAlone), null, null)));
+        StubResponses.json(
+            new PreparedXt(true, null, binding, legs, List.of(unsafeAlone), null, null)));
     return xt.sign();
   }
 
