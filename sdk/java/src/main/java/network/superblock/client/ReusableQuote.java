@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.SubmissionReport;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtQuote;
-import network.superblock.api.xt.XtReport;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
 
@@ -19,22 +19,32 @@ import org.jspecify.annotations.Nullable;
  * {@snippet :
  * var swaps = new ReusableQuote(client);
  * var shown = swaps.simulate(calls).legs(); // Optional: the results to show to a user.
- * var report = swaps.send(calls, signer); // No further simulation.
- * var next = swaps.send(callsOfAnotherUser, signer);
+ * var report = swaps.sendAndWait(calls, signer); // No further simulation.
+ * var next = swaps.sendAndWait(callsOfAnotherUser, signer);
  * }
  *
  * <p>To submit and wait by yourself, sign the result of {@link #prepare}. If that {@link
- * PreparedXt#reusesQuote reuses the quote} and its xT aborts or expires, call {@link #simulate}. See
- * docs/apps/submit.md, "Reuse a quote".
+ * PreparedXt#reusesQuote reuses the quote} and its xT aborts or expires, call {@link #simulate}.
+ * See docs/apps/submit.md, "Reuse a quote".
  */
 public final class ReusableQuote {
 
   private final SuperblockClient client;
-  private final AtomicReference<@Nullable XtQuote> quote = new AtomicReference<>();
+  private final AtomicReference<@Nullable XtQuote> quote;
 
   /** Starts without a quote, so the first calls are simulated. */
   public ReusableQuote(SuperblockClient client) {
+    this(client, new AtomicReference<>());
+  }
+
+  private ReusableQuote(SuperblockClient client, AtomicReference<@Nullable XtQuote> quote) {
     this.client = client;
+    this.quote = quote;
+  }
+
+  /** Shares the kept quote with another client of the network, such as one with another API key. */
+  public ReusableQuote through(SuperblockClient other) {
+    return new ReusableQuote(other, quote);
   }
 
   /**
@@ -51,23 +61,25 @@ public final class ReusableQuote {
   }
 
   /**
-   * Prepares, signs and submits calls, and waits until their xT is {@code COMMITTED}. If an xT from
-   * a reused quote aborts or expires, this simulates the calls and sends them once more. The second
-   * xT has the same nonce, so only one of the two can ever run.
+   * Prepares, signs and submits calls, and waits until their xT is {@code INCLUDED}. If an xT from
+   * a reused quote aborts, or expires at its default deadline, this simulates the calls and sends
+   * them once more. The second xT has the same nonce, so only one of the two can ever run.
    *
    * @throws XtException.WouldFail if a simulation shows that the calls would not commit
    * @throws XtException as {@link XtSigner#sign} and {@link SuperblockClient#waitFor} do
    */
-  public XtReport send(UnsignedXt calls, XtSigner signer) {
+  public SubmissionReport sendAndWait(UnsignedXt calls, XtSigner signer) {
     var prepared = client.withBackOff(() -> prepare(calls));
     try {
       return commit(calls, prepared, signer);
     } catch (XtException.Ended ended) {
       var status = ended.report().status();
-      if (!prepared.reusesQuote() || (status != StatusName.ABORTED && status != StatusName.EXPIRED)) {
+      var hasTimeLeft = status == StatusName.EXPIRED && calls.deadline() == null;
+      if (!prepared.reusesQuote() || (status != StatusName.ABORTED && !hasTimeLeft)) {
         throw ended;
       }
       var again = client.withBackOff(() -> simulate(calls));
+      // Anybody may submit an aborted xT again, so with another nonce both could run.
       if (again.wouldCommit() && lastNonceOf(again) != lastNonceOf(prepared)) {
         throw ended;
       }
@@ -75,9 +87,9 @@ public final class ReusableQuote {
     }
   }
 
-  private XtReport commit(UnsignedXt calls, PreparedXt prepared, XtSigner signer) {
-    var xt = client.submit(signer.sign(calls, prepared));
-    return client.waitFor(xt, StatusName.COMMITTED, SuperblockClient.NO_TIMEOUT);
+  private SubmissionReport commit(UnsignedXt calls, PreparedXt prepared, XtSigner signer) {
+    return client.submitAndWait(
+        signer.sign(calls, prepared), StatusName.INCLUDED, SuperblockClient.NO_TIMEOUT);
   }
 
   private PreparedXt keepingQuote(Function<UnsignedXt, PreparedXt> request, UnsignedXt calls) {
