@@ -11,14 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.order.OrderQuote;
 import network.superblock.api.order.UnsignedOrder;
-import network.superblock.api.xt.PreparedXt.PreparedLeg;
+import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.BridgeContract;
-import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.NetworkAccounts;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
@@ -34,21 +34,8 @@ import reactor.core.publisher.Mono;
 @Component
 public final class OrderQuotes {
 
-  /**
-   * The gas that a fee quote adds, on the rollup where an order starts, for steps that it cannot
-   * simulate: the Permit2 transfer, the fee payment, the check of the minimum output, and the setup
-   * for a first-time user.
-   */
-  private static final long GAS_AT_HOME = 200_000;
-
-  /**
-   * The gas that a fee quote adds on each rollup other than the one where the order starts. It
-   * covers a possible check there that the user has received the order's minimum output.
-   */
-  private static final long GAS_ELSEWHERE = 90_000;
-
   private final OrderTerms terms;
-  private final Address orders;
+  private final NetworkAccounts accounts;
   private final Address bridge;
 
   /** Sends the other rollups' legs. The user must not, because senders pass as valid receivers. */
@@ -59,8 +46,8 @@ public final class OrderQuotes {
 
   OrderQuotes(RelayerProperties settings, KeyFunds funds, SuperblockClient network) {
     this.terms = new OrderTerms(settings);
-    this.orders = OrdersContract.address(settings.mailbox());
-    this.bridge = BridgeContract.address(settings.mailbox());
+    this.accounts = NetworkAccounts.of(settings.mailbox());
+    this.bridge = accounts.bridge();
     this.sender = settings.signingKeys().getFirst().address();
     this.funds = funds;
     this.network = network;
@@ -82,9 +69,13 @@ public final class OrderQuotes {
       return refusal.get();
     }
     try {
-      var prepared = network.xts().prepareFor(caller, /* checkFunds= */ false, stepsOf(order));
+      // Ask the queue before reading any rollup, so that a refusal for overload is cheap.
+      var prepared = simulate(caller, stepsOf(order, /* resetsAllowance= */ false));
+      if (!prepared.wouldCommit() && isUsersOwn(order) && hasApprovedBridge(order)) {
+        prepared = simulate(caller, stepsOf(order, /* resetsAllowance= */ true));
+      }
       return prepared.wouldCommit()
-          ? price(order, requireNonNull(prepared.legs()))
+          ? price(order, prepared)
           : new RelayResult.WouldFail(requireNonNull(prepared.reason()));
     } catch (ApiException.Refused e) {
       return NetworkFailures.ofPreparation(e);
@@ -93,15 +84,19 @@ public final class OrderQuotes {
     }
   }
 
-  private UnsignedXt stepsOf(UnsignedOrder order) {
-    var executor =
-        network.rollup(order.chainId()).read(orders, OrdersContract.executorOf(order.user()));
+  private PreparedXt simulate(String caller, UnsignedXt steps) {
+    return network.xts().prepareFor(caller, /* checkFunds= */ false, steps);
+  }
+
+  /** Returns whether the bridge takes an order's request as the user's own, for its account. */
+  private boolean isUsersOwn(UnsignedOrder order) {
+    return order.app().equals(bridge) && BridgeContract.isSendAndCall(order.data());
+  }
+
+  private UnsignedXt stepsOf(UnsignedOrder order, boolean resetsAllowance) {
+    var executor = accounts.executorOf(order.user());
     var calls = new ArrayList<UnsignedCall>();
-    // The bridge takes an order's request as the user's own, so only the user reaches its account.
-    var caller =
-        order.app().equals(bridge) && BridgeContract.isSendAndCall(order.data())
-            ? order.user()
-            : executor;
+    var caller = isUsersOwn(order) ? order.user() : executor;
     // Simulate the transfer of the user's tokens to the contract that runs their order. If the
     // fee comes on top, transfer at least one unit, as some tokens revert on zero transfers.
     var rate = terms.settings().rateOf(order.chainId(), order.feeToken()).orElseThrow();
@@ -110,7 +105,7 @@ public final class OrderQuotes {
             ? order.amount().max(rate.min(BigInteger.ONE))
             : order.amount();
     calls.add(UnsignedCall.of(order.user(), order.token(), TokenContract.transfer(caller, taken)));
-    if (caller.equals(order.user()) && hasApprovedBridge(order)) {
+    if (resetsAllowance) {
       // Tokens like USDT refuse to replace an allowance, and tokens like BNB refuse a needless
       // zero.
       calls.add(
@@ -135,19 +130,21 @@ public final class OrderQuotes {
         > 0;
   }
 
-  private RelayResult price(UnsignedOrder order, List<PreparedLeg> legs) {
+  private RelayResult price(UnsignedOrder order, PreparedXt prepared) {
+    var legs = requireNonNull(prepared.legs());
     var results = legs.getFirst().results().reversed();
-    var atHome = GAS_AT_HOME + Objects.requireNonNullElse(order.signatureGas(), 0L) * 3 / 2;
+    var atHome = OrderGas.AT_HOME + Objects.requireNonNullElse(order.signatureGas(), 0L) * 3 / 2;
     var cost = OrderCost.of(legs);
     for (var leg : legs) {
-      cost = cost.plus(leg, 0, leg.chainId().equals(order.chainId()) ? atHome : GAS_ELSEWHERE);
+      cost = cost.plus(leg, 0, leg.chainId().equals(order.chainId()) ? atHome : OrderGas.ELSEWHERE);
     }
     var costWithMargin = cost.withMargin();
     var quote =
         new OrderQuote(
             terms.feeFor(order.chainId(), order.feeToken(), costWithMargin),
             terms.feeFor(order.chainId(), order.feeToken(), cost),
-            results.get(order.proceedsToken() == null ? 0 : 1).returnData());
+            results.get(order.proceedsToken() == null ? 0 : 1).returnData(),
+            prepared.quote());
     return terms
         .refusalOf(costWithMargin)
         .map(RelayResult.class::cast)

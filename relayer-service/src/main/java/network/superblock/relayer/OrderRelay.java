@@ -7,6 +7,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,8 @@ import java.util.function.Supplier;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.XtQuote;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
@@ -23,7 +26,6 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.relayer.KeyPool.Borrower;
 import network.superblock.relayer.RelayResult.Busy;
@@ -37,6 +39,7 @@ import network.superblock.relayer.domain.Relay;
 import network.superblock.relayer.domain.RelayEvent;
 import network.superblock.relayer.domain.RelayLifecycle;
 import network.superblock.relayer.domain.RelayLifecycle.Effect;
+import network.superblock.relayer.jsonrpc.RollupNodes;
 import network.superblock.relayer.postgres.RelayRepository;
 import network.superblock.relayer.postgres.RelayRow;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +49,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Simulates and signs the xTs of orders, and responds to their users. Thread-safe. */
+/** Prepares and signs the xTs of orders, and responds to their users. Thread-safe. */
 @Component
 public final class OrderRelay {
 
@@ -65,8 +68,12 @@ public final class OrderRelay {
   private static final Busy NO_RESPONSE =
       new Busy("The relayer has no response yet. Retry the request");
 
+  /** An order's signed xT, which is not stored yet. */
+  private record Ready(Relay.Xt xt, Outbox.SignedXt body, OrderCost cost, boolean isSimulated) {}
+
   private final OrderTerms terms;
   private final OrderXts xts;
+  private final UnsimulatedOrders unsimulated;
   private final KeyPool keys;
   private final KeyFunds funds;
   private final Outbox outbox;
@@ -81,11 +88,13 @@ public final class OrderRelay {
       KeyFunds funds,
       Outbox outbox,
       RelayRepository table,
+      RollupNodes nodes,
       SuperblockClient network,
       JsonMapper json,
       InstantSource clock) {
     this.terms = new OrderTerms(settings);
     this.xts = new OrderXts(settings, clock);
+    this.unsimulated = new UnsimulatedOrders(settings, nodes, clock);
     this.keys = keys;
     this.funds = funds;
     this.outbox = outbox;
@@ -139,20 +148,26 @@ public final class OrderRelay {
     var sameNonce = withNonceOf(request);
     var known = sameNonce.stream().filter(it -> it.id().equals(request.id())).findFirst();
     if (known.isEmpty() || known.get().state() instanceof Relay.Ended) {
-      return attempt(
-          RelayLifecycle.receive(request, caller, known, clock.instant()), signed, sameNonce, true);
+      var received = RelayLifecycle.receive(request, caller, known, clock.instant());
+      var result = attempt(received, signed, sameNonce, true);
+      // If an xT without a simulation has failed, the user gets the result of a simulation.
+      return outbox
+          .open(request.id())
+          .filter(it -> result instanceof Relayed && it.state() instanceof Relay.Waiting)
+          .map(this::retry)
+          .orElse(result);
     }
     // A user posts an order again when its xT has failed, which the last poll may not have seen.
     var relay = known.get();
     if (relay.state() instanceof Relay.Relaying) {
-      relay = outbox.advance(relay, outbox.poll(List.of(relay)).apply(relay)).relay();
+      relay = apply(relay, outbox.poll(List.of(relay)).apply(relay)).relay();
     }
     return advance(relay, new RelayEvent.Polled());
   }
 
   /** Applies an event to a stored order, and retries the order if that is due. Blocks. */
   RelayResult advance(Relay before, RelayEvent event) {
-    var step = outbox.advance(before, event);
+    var step = apply(before, event);
     var relay = step.relay();
     if (step.effect() == Effect.SIGN) {
       return retry(relay);
@@ -163,6 +178,14 @@ public final class OrderRelay {
           : new Refused(Refusal.REFUSED_BY_NETWORK, "The order did not commit within an hour");
     }
     return relay.xt().<RelayResult>map(xt -> new Relayed(xt.id(), false)).orElse(WILL_TRY_AGAIN);
+  }
+
+  private RelayLifecycle.Step apply(Relay before, RelayEvent event) {
+    var step = outbox.advance(before, event);
+    if (before.state() instanceof Relay.Relaying && step.relay().state() instanceof Relay.Waiting) {
+      unsimulated.failed(before.caller());
+    }
+    return step;
   }
 
   /** Gives an accepted order its next xT. Its simulation shows whether the order is at fault. */
@@ -262,9 +285,9 @@ public final class OrderRelay {
   }
 
   /**
-   * Simulates an order with one key, and signs, stores and submits its xT.
+   * Prepares an order with one key, and signs, stores and submits its xT.
    *
-   * @param user the account to name to the queue, once the simulation has verified its signature
+   * @param user the account to name to the queue, once the order's signature is verified
    * @param isNew whether the order is not accepted yet, so that an overload refuses it
    */
   private RelayResult send(
@@ -272,15 +295,23 @@ public final class OrderRelay {
     var latest = clock.instant().plus(RelayLifecycle.XT_LIFETIME).truncatedTo(ChronoUnit.SECONDS);
     var deadline = signed.deadline().isBefore(latest) ? signed.deadline() : latest;
     var calls = xts.calls(signed, key, deadline);
-    PreparedXt prepared;
-    XtRequest xt;
+    var quote =
+        isNew && user != null
+            ? unsimulated.quoteOf(relay.caller(), signed)
+            : Optional.<XtQuote>empty();
+    Ready ready;
     try {
-      prepared = network.xts().prepareFor(relay.caller(), /* checkFunds= */ true, calls);
-      if (signed.approval() != null && prepared.wouldCommit()) {
-        calls = OrderXts.withHigherTip(calls, prepared);
-        prepared = network.xts().prepareFor(relay.caller(), /* checkFunds= */ true, calls);
-      }
-      xt = xts.sign(calls, prepared);
+      // Ask the queue before reading the rollup, so that a refusal for overload is cheap.
+      var quoted =
+          quote.flatMap(it ->
+              fromQuote(relay, signed, calls.withQuote(it))
+                  .filter(xt -> !xt.reusesQuote() || unsimulated.isValid(signed, it)));
+      var prepared = quoted.orElseGet(() -> simulate(relay, signed, calls));
+      var xt = xts.sign(calls, prepared);
+      var body =
+          new Outbox.SignedXt(XtSubmission.of(xt), user, requireNonNull(prepared.binding()).hash());
+      var isSimulated = quoted.filter(PreparedXt::reusesQuote).isEmpty();
+      ready = new Ready(new Relay.Xt(xt.id(), key), body, costOf(prepared), isSimulated);
     } catch (ApiException.Refused e) {
       return NetworkFailures.ofPreparation(e);
     } catch (XtException.WouldFail e) {
@@ -288,25 +319,64 @@ public final class OrderRelay {
     } catch (XtException.NotSigned e) {
       return refusalOf(e);
     }
-    var cost = OrderCost.of(requireNonNull(prepared.legs()));
+    return submit(relay, signed, ready, isNew);
+  }
+
+  private PreparedXt simulate(Relay relay, SignedOrder signed, UnsignedXt calls) {
+    var prepared = prepare(relay, calls);
+    if (signed.approval() == null || !prepared.wouldCommit()) {
+      return prepared;
+    }
+    var raised = OrderXts.withHigherTip(calls, prepared);
+    return Optional.ofNullable(prepared.quote())
+        .flatMap(quote -> fromQuote(relay, signed, raised.withQuote(quote)))
+        .orElseGet(() -> prepare(relay, raised));
+  }
+
+  /**
+   * Prepares calls with their quote. Returns empty if the order would be refused, which only a
+   * simulation may decide, because a quote overstates the cost and may be wrong.
+   */
+  private Optional<PreparedXt> fromQuote(Relay relay, SignedOrder signed, UnsignedXt calls) {
+    return Optional.of(prepare(relay, calls))
+        .filter(it -> it.wouldCommit() && terms.refusalOf(signed, costOf(it)).isEmpty());
+  }
+
+  private PreparedXt prepare(Relay relay, UnsignedXt calls) {
+    return Preparation.of(network, relay.caller(), /* checkFunds= */ true, calls);
+  }
+
+  private static OrderCost costOf(PreparedXt prepared) {
+    return OrderCost.of(requireNonNull(prepared.legs()));
+  }
+
+  /** Stores and submits an order's xT if its fee covers it. Waits for one that is not simulated. */
+  private RelayResult submit(Relay relay, SignedOrder signed, Ready ready, boolean isNew) {
+    var cost = ready.cost();
     var refusal = terms.refusalOf(signed, cost);
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    if (!keys.confirm(key, cost.maxByChain())) {
+    if (!keys.confirm(ready.xt().sender(), cost.maxByChain())) {
       return NO_KEY;
     }
-    var body =
-        new Outbox.SignedXt(XtSubmission.of(xt), user, requireNonNull(prepared.binding()).hash());
-    var event = new RelayEvent.Signed(new Relay.Xt(xt.id(), key), cost.maxByChain());
-    var started = outbox.start(relay, Bytes.of(json.writeValueAsBytes(signed)), event, body);
-    var submitted = outbox.submit(started, body);
+    var request = Bytes.of(json.writeValueAsBytes(signed.withQuote(null)));
+    var event = new RelayEvent.Signed(ready.xt(), cost.maxByChain());
+    var started = outbox.start(relay, request, event, ready.body());
+    var submitted =
+        ready.isSimulated()
+            ? outbox.submit(started, ready.body())
+            : outbox.submitAndWait(started, ready.body());
     var problem = submitted.refusal();
-    if (isNew && problem.isPresent() && problem.get().name().equals("overloaded")) {
+    if (problem.isEmpty()) {
+      var _ = apply(started, submitted.outcome());
+      return new Relayed(ready.xt().id(), true);
+    }
+    if (isNew && problem.get().name().equals("overloaded")) {
       var _ = outbox.advance(submitted.relay(), new RelayEvent.Failed());
       return new Overloaded(problem.get().detail());
     }
-    return problem.isEmpty() ? new Relayed(xt.id(), true) : WILL_TRY_AGAIN;
+    return WILL_TRY_AGAIN;
   }
 
   private static Refused refusalOf(XtException.NotSigned refusal) {

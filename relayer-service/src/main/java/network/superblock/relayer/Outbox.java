@@ -17,11 +17,13 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.Problem;
 import network.superblock.api.xt.SignedCancellation;
+import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
@@ -33,6 +35,7 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.CancellationSignature;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.relayer.domain.OpenRelays;
 import network.superblock.relayer.domain.Relay;
 import network.superblock.relayer.domain.RelayEvent;
@@ -99,6 +102,7 @@ final class Outbox {
   private final RelayRepository table;
   private final KeyPool keys;
   private final SuperblockClient network;
+  private final SuperblockClient waiting;
   private final JsonMapper json;
   private final InstantSource clock;
   private final MeterRegistry meters;
@@ -113,6 +117,7 @@ final class Outbox {
     this.table = table;
     this.keys = keys;
     this.network = network.withTimeout(QUEUE_TIMEOUT);
+    this.waiting = network;
     this.json = json;
     this.clock = clock;
     this.meters = meters;
@@ -233,23 +238,39 @@ final class Outbox {
     return store(relay, event, request, json.writeValueAsString(xt)).relay();
   }
 
-  /** A relay after its xT was submitted, and the queue's reason if it refused the xT. */
-  record Submitted(Relay relay, Optional<Problem> refusal) {}
+  /**
+   * A relay after its xT was submitted.
+   *
+   * @param outcome the xT's status in the queue's response, or that the queue did not admit it
+   * @param refusal the queue's reason if it refused the xT
+   */
+  record Submitted(Relay relay, RelayEvent outcome, Optional<Problem> refusal) {}
 
   /** Submits a stored xT. Throws an {@link ApiException} if the result is unknown. */
   Submitted submit(Relay relay, SignedXt xt) {
+    return submit(relay, () -> network.xts().submitFor(relay.caller(), xt.user(), xt.body()));
+  }
+
+  /** Submits a stored xT, and waits some seconds for it to commit or fail. */
+  Submitted submitAndWait(Relay relay, SignedXt xt) {
+    return submit(
+        relay, () -> waiting.xts().submitAndWaitFor(relay.caller(), xt.user(), xt.body()));
+  }
+
+  private Submitted submit(Relay relay, Supplier<StatusResponse> request) {
     Failpoints.reach("relayer.xt-stored");
+    StatusName status;
     try {
-      network.xts().submitFor(relay.caller(), xt.user(), xt.body());
+      status = request.get().status();
     } catch (ApiException.Refused e) {
       var problem = e.is("overloaded") ? e.problem() : NetworkFailures.ofRequest(e);
       log.debug("the queue refuses the xT {}: {}", xtOf(relay), problem.detail());
       explain(relay, JsonRpcException.refused(problem.detail()));
-      return new Submitted(
-          advance(relay, new RelayEvent.NotAdmitted()).relay(), Optional.of(problem));
+      var outcome = new RelayEvent.NotAdmitted();
+      return new Submitted(advance(relay, outcome).relay(), outcome, Optional.of(problem));
     }
     Failpoints.reach("relayer.xt-submitted");
-    return new Submitted(relay, Optional.empty());
+    return new Submitted(relay, new RelayEvent.Reported(status), Optional.empty());
   }
 
   /** Records why an attempt for a sponsored transaction failed, so that its user can look it up. */

@@ -77,6 +77,7 @@ final class Sponsor {
   private final SuperblockClient network;
   private final InstantSource clock;
   private final MeterRegistry meters;
+  private final RecentEstimates estimates;
 
   Sponsor(
       SponsorProperties sponsored,
@@ -98,6 +99,7 @@ final class Sponsor {
     this.network = network;
     this.clock = clock;
     this.meters = meters;
+    this.estimates = new RecentEstimates(clock);
   }
 
   /**
@@ -133,14 +135,32 @@ final class Sponsor {
    * empty if the call reaches no other rollup on the newest state.
    */
   Optional<List<PreparedLeg>> quote(String caller, ChainId home, UnsignedCall call) {
+    return simulate(caller, home, call).map(PreparedXt::legs);
+  }
+
+  /**
+   * Returns a gas limit for a cross-rollup call, or empty as {@link #quote} does. If the caller
+   * sends the call right away, it is not simulated again.
+   */
+  Optional<Long> estimate(String caller, ChainId home, UnsignedCall call) {
+    return simulate(caller, home, call)
+        .map(prepared -> {
+          var gas = gasOf(requireNonNull(prepared.legs())).estimate();
+          Optional.ofNullable(prepared.quote())
+              .ifPresent(it -> estimates.add(caller, call, it, gas));
+          return gas;
+        });
+  }
+
+  private Optional<PreparedXt> simulate(String caller, ChainId home, UnsignedCall call) {
     var xt =
         new UnsignedXt(
             List.of(new UnsignedLeg(home, List.of(call))), null, keys.addresses().getFirst());
-    return limited(() -> prepare(caller, xt)).map(PreparedXt::legs);
+    return limited(() -> prepare(caller, xt));
   }
 
   /** Returns the valid gas limits of a sponsored transaction with these simulated legs. */
-  SponsoredTxGas gasOf(List<PreparedLeg> legs) {
+  private SponsoredTxGas gasOf(List<PreparedLeg> legs) {
     return SponsoredTxGas.of(legs, sponsored.maxRemoteGas());
   }
 
@@ -179,11 +199,14 @@ final class Sponsor {
     var key =
         keys.take(Borrower.of(relay), Map.of(home, KeyFunds.ANY_ETHER)).orElseThrow(Sponsor::noKey);
     try {
+      var calls = around(home, sponsoredTx, key.address());
+      var quote = estimates.take(relay.caller(), home, calls.legs().getFirst().calls().getLast());
       var prepared =
-          prepare(relay.caller(), around(home, sponsoredTx, key.address()))
+          prepare(relay.caller(), calls.withQuote(quote.orElse(null)))
               .orElseThrow(() ->
                   JsonRpcException.limitExceeded(
                       "the state has changed, and this call no longer crosses rollups; try again"));
+      Optional.ofNullable(prepared.quote()).ifPresent(estimates::addOpening);
       var l1Fee =
           OrderCost.l1FeeOf(requireNonNull(prepared.legs()).getFirst(), SponsoredTxForm.INDEX);
       requireFunds(balance, sponsoredTx.body().maxCost().plus(l1Fee));
@@ -251,7 +274,7 @@ final class Sponsor {
   /** Has the queue simulate an xT. Returns empty if its calls reach only one rollup. */
   private Optional<PreparedXt> prepare(String caller, UnsignedXt calls) {
     try {
-      var prepared = network.xts().prepareFor(caller, /* checkFunds= */ false, calls);
+      var prepared = Preparation.of(network, caller, /* checkFunds= */ false, calls);
       if (!prepared.wouldCommit()) {
         throw failureOf(requireNonNull(prepared.reason()));
       }

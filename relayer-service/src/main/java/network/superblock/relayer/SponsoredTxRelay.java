@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import network.superblock.client.ApiException;
@@ -19,6 +18,7 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.relayer.domain.Relay;
@@ -147,7 +147,8 @@ final class SponsoredTxRelay {
     // Read the sender's nonce before simulating. In the opposite order, the sender's previous
     // transaction could be mined in between, and a simulation that failed only for lack of it would
     // be taken as final.
-    var gap = signed.nonce() - nodes.minedNonce(chain, signed.sender());
+    var account = nodes.stateOf(chain, signed.sender());
+    var gap = signed.nonce() - account.nonce();
     var alone = gap < 0 ? LocalOutcome.SUCCEEDS : nodes.run(chain, signed);
     var mayCross =
         alone.needsXt()
@@ -167,7 +168,7 @@ final class SponsoredTxRelay {
               caller,
               relay,
               signed,
-              mayCross ? OptionalLong.of(gap) : OptionalLong.empty()));
+              mayCross ? Optional.of(account) : Optional.empty()));
       return;
     }
     nodes.sendToMempool(chain, signed);
@@ -183,14 +184,14 @@ final class SponsoredTxRelay {
   /**
    * Takes a transaction in place of the held ones with its nonce, of which there may be none.
    *
-   * @param gap how far its nonce is ahead of the account's; empty if it needs no xT
+   * @param account its sender's nonce and balance; empty if it needs no xT
    */
   private void replace(
       List<Relay> sameNonce,
       Caller caller,
       Relay relay,
       SignedTransaction signed,
-      OptionalLong gap) {
+      Optional<AccountStates.State> account) {
     if (!outbox.isCurrent()) {
       throw new UnavailableException("the outbox is out of date");
     }
@@ -200,8 +201,8 @@ final class SponsoredTxRelay {
     sameNonce.forEach(it -> requireOutbid(it, signed.body()));
     Optional<Sponsor.Wrapped> xt = Optional.empty();
     // Never sponsor the same transaction twice, because wallets rebroadcast even cancelled ones.
-    if (gap.isEmpty() || isKnown(relay)) {
-      if (gap.isPresent()) {
+    if (account.isEmpty() || isKnown(relay)) {
+      if (account.isPresent()) {
         requireNoCatch(relay.request().chain(), signed);
       }
       nodes.sendToMempool(relay.request().chain(), signed);
@@ -209,7 +210,7 @@ final class SponsoredTxRelay {
     } else {
       WalletRpc.requireSubmitRole(caller);
       sponsor.requireSponsored(signed.body());
-      xt = hold(relay, signed, gap.getAsLong());
+      xt = hold(relay, signed, account.get());
     }
     sameNonce.forEach(it -> outbox.advance(it, new RelayEvent.Replaced()));
     xt.ifPresent(this::submit);
@@ -245,12 +246,10 @@ final class SponsoredTxRelay {
     return price.compareTo(old) > 0 && price.amount().compareTo(least) >= 0;
   }
 
-  /**
-   * Validates a wallet's transaction as a mempool would, and stores it for sponsoring.
-   *
-   * @param gap how far its nonce is ahead of the account's
-   */
-  private Optional<Sponsor.Wrapped> hold(Relay relay, SignedTransaction signed, long gap) {
+  /** Validates a wallet's transaction as a mempool would, and stores it for sponsoring. */
+  private Optional<Sponsor.Wrapped> hold(
+      Relay relay, SignedTransaction signed, AccountStates.State account) {
+    var gap = signed.nonce() - account.nonce();
     var body = signed.body();
     require(gap <= RequestLimits.MAX_NONCE_GAP, "nonce too high");
     require(signed.raw().size() <= RequestLimits.MAX_BYTES, "oversized data");
@@ -259,7 +258,7 @@ final class SponsoredTxRelay {
         body.tipCap().compareTo(body.feeCap()) <= 0,
         "max priority fee per gas higher than max fee per gas");
     require(!body.tipCap().equals(Wei.ZERO), "transaction underpriced: a mempool wants a tip");
-    var balance = nodes.balance(relay.request().chain(), signed.sender());
+    var balance = account.balance();
     Sponsor.requireFunds(balance, body.maxCost());
     // A transaction behind a nonce gap may never execute and so costs a spammer nothing. Accept it
     // only while the relayer is under half its capacity.
@@ -296,7 +295,7 @@ final class SponsoredTxRelay {
     var signed = stored(relay).orElseThrow();
     try {
       if (nodes.run(chain, signed).needsXt()) {
-        submit(sponsor.wrap(relay, signed, nodes.balance(chain, signed.sender())));
+        submit(sponsor.wrap(relay, signed, nodes.stateOf(chain, signed.sender()).balance()));
       } else {
         forward(relay, signed);
       }

@@ -74,12 +74,14 @@ public final class WalletRpc {
   private JsonNode handle(Caller caller, ChainId chain, String method, ArrayNode params) {
     Supplier<JsonNode> node = () -> nodes.call(chain, method, params.valueStream().toArray());
     return switch (method) {
+      case "eth_chainId" -> number(chain.value());
       case "eth_sendRawTransaction" ->
           send(caller, chain, first(params, Bytes::fromHex)).orElseGet(node);
       case "eth_call" ->
-          MulticallReads.run(params, it -> execute(caller, chain, method, it, WalletRpc::resultOf));
+          MulticallReads.run(
+              params, it -> execute(caller, chain, method, it, call -> read(caller, chain, call)));
       case "eth_estimateGas" ->
-          execute(caller, chain, method, params, it -> number(sponsor.gasOf(it).estimate()));
+          execute(caller, chain, method, params, call -> estimate(caller, chain, call));
       case "eth_getTransactionByHash" -> {
         var held = sponsoredTxs.find(chain, first(params, Hash32::fromHex));
         var found = node.get();
@@ -119,14 +121,14 @@ public final class WalletRpc {
    * Runs a wallet's call or estimate on the rollup's node. If it tries to reach another rollup,
    * which works only in xTs, returns a cross-rollup simulation instead.
    *
-   * @param fromLegs derives the method's result from the simulated xT
+   * @param across returns the method's result for an xT; empty if the call turns out not to cross
    */
   private JsonNode execute(
       Caller caller,
       ChainId chain,
       String method,
       ArrayNode params,
-      Function<List<PreparedLeg>, JsonNode> fromLegs) {
+      Function<UnsignedCall, Optional<JsonNode>> across) {
     JsonNode local;
     try {
       local = nodes.call(chain, method, params.valueStream().toArray());
@@ -134,22 +136,30 @@ public final class WalletRpc {
       if (!nodes.crosses(chain, params, e)) {
         throw e;
       }
-      return quote(caller, chain, params)
-          .map(fromLegs)
+      return across
+          .apply(crossingCall(caller, chain, params))
           .orElseThrow(() ->
               JsonRpcException.limitExceeded(
                   "this call crosses rollups on its block, but no longer on the latest state; try again"));
     }
     return nodes.crosses(chain, params, local)
-        ? quote(caller, chain, params).map(fromLegs).orElse(local)
+        ? across.apply(crossingCall(caller, chain, params)).orElse(local)
         : local;
   }
 
+  private Optional<JsonNode> read(Caller caller, ChainId chain, UnsignedCall call) {
+    return sponsor.quote(caller.name().value(), chain, call).map(WalletRpc::resultOf);
+  }
+
+  private Optional<JsonNode> estimate(Caller caller, ChainId chain, UnsignedCall call) {
+    return sponsor.estimate(caller.name().value(), chain, call).map(WalletRpc::number);
+  }
+
   /**
-   * Simulates a call on the newest state of all rollups. Rejects an old block and overrides, which
-   * cannot be applied to the other rollups. Returns empty if the call turns out not to cross.
+   * Parses a call that is to be simulated on the newest state of all rollups. Rejects an old block
+   * and overrides, which cannot be applied to the other rollups.
    */
-  private Optional<List<PreparedLeg>> quote(Caller caller, ChainId chain, ArrayNode params) {
+  private UnsignedCall crossingCall(Caller caller, ChainId chain, ArrayNode params) {
     if (params.valueStream().skip(2).anyMatch(it -> !it.isEmpty())) {
       throw JsonRpcException.refused(
           "this call crosses rollups, so it cannot have state or block overrides");
@@ -160,7 +170,7 @@ public final class WalletRpc {
               .formatted(OLDEST_BLOCK.toSeconds()));
     }
     requireSubmitRole(caller);
-    return sponsor.quote(caller.name().value(), chain, parsed(() -> callOf(params.path(0))));
+    return parsed(() -> callOf(params.path(0)));
   }
 
   static void requireSubmitRole(Caller caller) {

@@ -17,9 +17,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import network.superblock.api.order.SignedOrder;
+import network.superblock.api.order.UnsignedOrder;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.XtQuote;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.TokenContract;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.relayer.domain.Relay;
@@ -253,6 +260,136 @@ class OrderRelayIT {
             () -> relayer.outbox.advance(seen, new RelayEvent.Reported(StatusName.EXPIRED)))
         .isInstanceOf(UnavailableException.class);
     assertThat(relayer.stored(SIGNED.id()).state()).isInstanceOf(Relay.Committed.class);
+  }
+
+  @Test
+  void anOrderWithAQuoteIsNeitherSimulatedNorPolled() {
+    relayed(quoted(SIGNED));
+
+    assertThat(queue.simulations).hasValue(0);
+    assertThat(queue.calls)
+        .containsExactly("prepare " + CALLER + " null", "xts " + CALLER + " " + USER);
+    assertThat(relayer.outbox.open()).isEmpty();
+    var quote = requireNonNull(requireNonNull(queue.lastCalls.get()).quote());
+    assertThat(quote.calls())
+        .containsExactly(
+            XtQuote.QuotedCall.of(
+                OrdersContract.address(Samples.MAILBOX),
+                SIGNED.execution(),
+                new XtQuote.QuotedGas(2 * 150_000 + OrderGas.AT_HOME, 266_666)));
+    var withMinimum = new XtQuote.QuotedGas(150_000 + OrderGas.ELSEWHERE, 133_333);
+    assertThat(quote.addedLegs())
+        .containsExactly(
+            new XtQuote.AddedLeg(Samples.B, List.of(A), A, List.of(200, 96, 0), withMinimum));
+  }
+
+  @Test
+  void aQuoteIsIgnoredUnlessItFitsAndOneCallVerifiesTheOrder() {
+    var other = Samples.order(Bytes.fromHex("0x5678"), Samples.RECIPIENT, Samples.FEE);
+    var smartSignature = SIGNATURE.concat(SIGNATURE);
+    for (var order :
+        List.of(
+            new SignedOrder(A, address(1), PERMIT, other, SIGNATURE, null),
+            new SignedOrder(A, address(2), PERMIT, ORDER, smartSignature, null))) {
+      end(relayed(quoted(order)), StatusName.COMMITTED);
+    }
+    queue.ordersAreValid = false;
+    relayed(quoted(SIGNED));
+
+    assertThat(queue.simulations).hasValue(3);
+  }
+
+  @Test
+  void anOrderThatAbortsWithItsQuoteIsSimulatedAtOnceAndSoAreItsCallersNextOnes() {
+    queue.afterWait = StatusName.ABORTED;
+    var second = relayed(quoted(SIGNED));
+
+    assertThat(queue.simulations).hasValue(1);
+    assertThat(relayer.stored(SIGNED.id()).aborts()).isOne();
+    assertThat(relayer.outbox.requestOf(relayer.stored(SIGNED.id())).toArray())
+        .asString()
+        .doesNotContain("quote");
+    end(second, StatusName.COMMITTED);
+    queue.afterWait = StatusName.COMMITTED;
+    end(relayed(quoted(ofUser(1))), StatusName.COMMITTED);
+    assertThat(queue.simulations).hasValue(2);
+
+    requireNonNull(relayer.orders.relay("192.0.2.2", quoted(ofUser(2))).block());
+    relayer.now = relayer.now.plus(UnsimulatedOrders.DISTRUST);
+    relayed(quoted(ofUser(3)));
+    assertThat(queue.simulations).hasValue(2);
+  }
+
+  @Test
+  void aQuoteCannotMakeTheRelayerPayMoreThanTheFeeOrRefuseAnOrder() {
+    queue.quoteSurcharge = 1_000;
+    end(relayed(quoted(SIGNED)), StatusName.COMMITTED);
+    assertThat(relayer.stored(SIGNED.id()).cost().values()).containsOnly(Wei.of(6_000_000));
+
+    queue.refusesQuotes = true;
+    relayed(quoted(ofUser(1)));
+    assertThat(queue.simulations).hasValue(2);
+  }
+
+  @Test
+  void anOverloadedQueueRefusesAnOrderAndItsQuoteBeforeAnyRollupIsRead() {
+    queue.overloaded = "prepare";
+
+    assertThat(List.of(quote(route()), post(quoted(SIGNED))))
+        .hasOnlyElementsOfType(RelayResult.Overloaded.class);
+    assertThat(queue.reads).hasValue(0);
+  }
+
+  @Test
+  void aQuoteResetsTheBridgesAllowanceOnlyIfItFailsOtherwise() {
+    assertThat(quote(route()))
+        .isInstanceOfSatisfying(
+            RelayResult.Quoted.class,
+            it -> assertThat(requireNonNull(it.quote().quote()).calls()).hasSize(3));
+
+    queue.leastCalls = 4;
+    assertThat(quote(route())).isInstanceOf(RelayResult.Quoted.class);
+    var bridge = BridgeContract.address(Samples.MAILBOX);
+    assertThat(requireNonNull(queue.lastCalls.get()).legs().getFirst().calls().get(1).input())
+        .isEqualTo(TokenContract.approve(bridge, BigInteger.ZERO));
+  }
+
+  private RelayResult quote(UnsignedOrder order) {
+    return requireNonNull(relayer.quotes.quote(CALLER, order).block());
+  }
+
+  private static UnsignedOrder route() {
+    var bridge = BridgeContract.address(Samples.MAILBOX);
+    var request =
+        new BridgeContract.Request(
+            Samples.B,
+            Samples.TOKEN,
+            BigInteger.TEN,
+            List.of(),
+            A,
+            Samples.TOKEN,
+            BigInteger.ONE,
+            USER);
+    var data = BridgeContract.sendAndCall(request);
+    return new UnsignedOrder(A, USER, Samples.TOKEN, BigInteger.TEN, bridge, data, null);
+  }
+
+  @Test
+  void anOrderWithAPermitIsSimulatedOnce() {
+    var approval = new SignedOrder.Approval(BigInteger.TEN, BigInteger.TEN, SIGNATURE, null);
+
+    relayed(quoted(new SignedOrder(A, USER, PERMIT, ORDER, SIGNATURE, approval)));
+
+    assertThat(queue.simulations).hasValue(1);
+  }
+
+  /** Adds the quote of the steps of {@link Samples#ORDER}. */
+  private static SignedOrder quoted(SignedOrder order) {
+    return order.withQuote(
+        Samples.quoteOf(
+            List.of(
+                UnsignedCall.of(USER, Samples.TOKEN, Bytes.EMPTY),
+                UnsignedCall.of(USER, Samples.APP, ORDER.data()))));
   }
 
   private void end(XtId xt, StatusName status) {

@@ -1,10 +1,14 @@
 package network.superblock.relayer;
 
+import static java.util.Objects.requireNonNull;
+
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import network.superblock.api.order.SignedOrder;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.XtQuote;
 import network.superblock.contracts.OrdersContract.Order;
 import network.superblock.contracts.Permit2.Permit;
 import network.superblock.contracts.Permit2.TokenPermissions;
@@ -56,6 +60,15 @@ final class Samples {
 
   static SignedOrder signed(ChainId chain, Permit permit, Order order) {
     return new SignedOrder(chain, USER, permit, order, SIGNATURE, null);
+  }
+
+  /** Returns the quote of calls on A that reach B. */
+  static XtQuote quoteOf(List<UnsignedCall> calls) {
+    var gas = new XtQuote.QuotedGas(150_000, 100_000);
+    var quoted =
+        calls.stream().map(it -> XtQuote.QuotedCall.of(requireNonNull(it.to()), it.input(), gas));
+    var onB = new XtQuote.AddedLeg(B, List.of(A), null, List.of(200), gas);
+    return new XtQuote(A, quoted.toList(), List.of(), List.of(onB));
   }
 
   /** Serves A and B, and has a fee only on A. */

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import network.superblock.api.ApiJson;
 import network.superblock.api.Problem;
 import network.superblock.api.order.RelayHeaders;
@@ -25,6 +27,7 @@ import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReason;
 import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.XtId;
@@ -65,6 +68,30 @@ final class ScriptedNetwork implements AutoCloseable {
   volatile long feeCap = 10;
   volatile boolean isSick;
 
+  /** The number of JSON-RPC calls to the rollups. */
+  final AtomicInteger reads = new AtomicInteger();
+
+  /** A leg with fewer calls fails in its simulation. */
+  volatile int leastCalls;
+
+  /** The number of xTs that the queue has prepared without a quote. */
+  final AtomicInteger simulations = new AtomicInteger();
+
+  /** The last calls that the queue has prepared. */
+  final AtomicReference<UnsignedXt> lastCalls = new AtomicReference<>();
+
+  /** How much higher the fee caps of an xT from a quote are. */
+  volatile long quoteSurcharge;
+
+  /** Whether the queue is of a release that has no quotes. */
+  volatile boolean refusesQuotes;
+
+  /** Whether an order's call on its own rollup gets as far as the mailbox. */
+  volatile boolean ordersAreValid = true;
+
+  /** The status with which a submission that waits ends. */
+  volatile StatusName afterWait = StatusName.COMMITTED;
+
   /** The raw transactions that the mempools have accepted. */
   final List<String> mempool = new CopyOnWriteArrayList<>();
 
@@ -81,6 +108,8 @@ final class ScriptedNetwork implements AutoCloseable {
 
   /** The problem type of that 503. */
   volatile String refusal = "overloaded";
+
+  private static final Address ORDERS = OrdersContract.address(Samples.MAILBOX);
 
   private final HttpServer server;
 
@@ -106,6 +135,7 @@ final class ScriptedNetwork implements AutoCloseable {
   private void serve(HttpExchange exchange) throws IOException {
     var call = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
     if (exchange.getRequestURI().getPath().startsWith("/rpc/")) {
+      reads.incrementAndGet();
       respond(exchange, node(ApiJson.MAPPER.readTree(exchange.getRequestBody())));
       return;
     }
@@ -114,13 +144,14 @@ final class ScriptedNetwork implements AutoCloseable {
         String.join(
             " ", call, headers.getFirst(RelayHeaders.CALLER), headers.getFirst(RelayHeaders.USER)));
     var request = exchange.getRequestBody().readAllBytes();
+    var waits = "wait=COMMITTED".equals(exchange.getRequestURI().getQuery());
     Object response =
         call.equals(overloaded)
             ? problem(refusal, 503)
             : switch (call) {
               case "prepare" -> prepare(ApiJson.MAPPER.readValue(request, UnsignedXt.class));
               case "xts", "cancellation" ->
-                  new StatusResponse(new XtId(SIGNED.id()), StatusName.QUEUED);
+                  new StatusResponse(new XtId(SIGNED.id()), waits ? afterWait : StatusName.QUEUED);
               case "statuses" ->
                   statuses.entrySet().stream()
                       .map(it -> new StatusResponse(it.getKey(), it.getValue()))
@@ -136,7 +167,8 @@ final class ScriptedNetwork implements AutoCloseable {
     var first = request.at("/params/0");
     var closed = Bytes.of(MailboxContract.CLOSED.getBytes(UTF_8)).toString();
     var input = first.path("data").asString(first.path("input").asString(""));
-    if (input.equals(CROSSING)) {
+    var isOrder = first.path("to").asString("").equals(ORDERS.toString());
+    if (input.equals(CROSSING) || (isOrder && ordersAreValid)) {
       response
           .putObject("error")
           .put("code", 3)
@@ -148,14 +180,16 @@ final class ScriptedNetwork implements AutoCloseable {
       response.putObject("error").put("code", -32601).put("message", "no such method");
       return response;
     }
+    if (first.path("to").asString("").equals(Samples.TOKEN.toString())) {
+      return response.put("result", "0x" + "0f".repeat(32));
+    }
     var next = TransactionJson.hex(nonce);
+    var account = Map.of("nonce", next, "balance", TransactionJson.hex(Long.MAX_VALUE));
     Object result =
         switch (request.path("method").asString()) {
           case "eth_call" -> input.equals(CATCHING) ? closed : request.at("/params/1");
           case "superblock_crossesRollups" -> input.equals(SWALLOWING);
-          case "eth_chainId" -> TransactionJson.hex(Samples.A.value());
           case "eth_getTransactionCount" -> next;
-          case "eth_getBalance" -> TransactionJson.hex(Long.MAX_VALUE);
           case "eth_sendRawTransaction" -> mempool.add(first.asString());
           case "eth_getBlockByNumber", "eth_getBlockByHash" ->
               Map.of(
@@ -166,7 +200,7 @@ final class ScriptedNetwork implements AutoCloseable {
                   ? Map.of("gasUsed", TransactionJson.hex(GAS_USED), "effectiveGasPrice", "0x1")
                   : null;
           case AccountsJson.METHOD ->
-              Map.of("accounts", Collections.nCopies(first.size(), Map.of("nonce", next)));
+              Map.of("accounts", Collections.nCopies(first.size(), account));
           default -> null;
         };
     return response.putPOJO("result", result);
@@ -186,7 +220,8 @@ final class ScriptedNetwork implements AutoCloseable {
   }
 
   private Object prepare(UnsignedXt xt) {
-    if (emptyOnB.contains(requireNonNull(xt.serveFrom()))) {
+    if (emptyOnB.contains(requireNonNull(xt.serveFrom()))
+        || xt.legs().getFirst().calls().size() < leastCalls) {
       return PreparedXt.refused(
           new XtReason(
               XtReason.Kind.VOTED_DOWN,
@@ -201,8 +236,17 @@ final class ScriptedNetwork implements AutoCloseable {
               null,
               null));
     }
-    return isSick
-        ? problem("sequencer-declined", 502)
-        : OrderXtsTest.prepared(xt, feeCap, List.of());
+    if (isSick) {
+      return problem("sequencer-declined", 502);
+    }
+    var reuses = xt.quote() != null;
+    if (reuses && refusesQuotes) {
+      return problem("malformed-body", 400);
+    }
+    lastCalls.set(xt);
+    simulations.addAndGet(reuses ? 0 : 1);
+    var it = OrderXtsTest.prepared(xt, reuses ? feeCap + quoteSurcharge : feeCap, List.of());
+    var quote = reuses ? null : Samples.quoteOf(xt.legs().getFirst().calls());
+    return new PreparedXt(true, null, it.binding(), it.legs(), it.unsafeAlone(), quote, reuses);
   }
 }

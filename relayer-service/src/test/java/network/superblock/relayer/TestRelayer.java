@@ -41,6 +41,7 @@ final class TestRelayer implements AutoCloseable {
   volatile Instant now = Samples.NOW;
   final RelayRepository table;
   final Outbox outbox;
+  final OrderQuotes quotes;
   final OrderRelay orders;
   final WalletRpc wallets;
   final RelayFollower follower;
@@ -69,7 +70,10 @@ final class TestRelayer implements AutoCloseable {
     InstantSource clock = () -> now;
     outboxes = () -> new Outbox(observed, keys, client, ApiJson.MAPPER, clock, meters);
     outbox = outboxes.get();
-    orders = new OrderRelay(settings, keys, funds, outbox, observed, client, ApiJson.MAPPER, clock);
+    quotes = new OrderQuotes(settings, funds, client);
+    orders =
+        new OrderRelay(
+            settings, keys, funds, outbox, observed, nodes, client, ApiJson.MAPPER, clock);
     var sponsor =
         new Sponsor(sponsoring, settings, keys, funds, outbox, nodes, client, clock, meters);
     var sponsoredTxs = new SponsoredTxRelay(sponsor, nodes, outbox, observed, client, clock);

@@ -97,6 +97,46 @@ class WalletRpcIT {
   }
 
   @Test
+  void aTransactionThatFollowsItsEstimateIsNotSimulatedAgain() {
+    // The first transaction measures the sponsor's own call.
+    cancel(send(crossing(50, 0, 10)));
+    estimate(51);
+
+    send(crossing(51, 0, 10));
+
+    assertThat(network.simulations).hasValue(2);
+  }
+
+  @Test
+  void anEstimateCountsOnlyBrieflyAndForItsOwnCallerSenderAndGas() {
+    cancel(send(crossing(50, 0, 10)));
+    List.of(51, 52, 53).forEach(this::estimate);
+    network.simulations.set(0);
+
+    cancel(send(crossing(54, 0, 10)));
+    cancel(send(transaction(51, 0, 10, 499_999, ScriptedNetwork.CROSSING)));
+    caller = "192.0.2.2";
+    cancel(send(crossing(52, 0, 10)));
+    caller = "192.0.2.1";
+    relayer.now = relayer.now.plus(RecentEstimates.LIFETIME).plusMillis(1);
+    send(crossing(53, 0, 10));
+
+    assertThat(network.simulations).hasValue(4);
+  }
+
+  private void estimate(int user) {
+    var from = SigningKey.fromHex(Samples.key(user)).address();
+    call(
+        "eth_estimateGas",
+        Map.of("from", from, "to", Samples.APP, "data", ScriptedNetwork.CROSSING));
+  }
+
+  /** Ends a transaction's xT, which frees its part of the budget. */
+  private void cancel(Hash32 transaction) {
+    relayer.report(transaction, StatusName.CANCELLED);
+  }
+
+  @Test
   void aReadThatStaysOnItsRollupKeepsItsBlock() {
     assertThat(call("eth_call", Map.of("to", Samples.APP), "0x5").asString()).isEqualTo("0x5");
     assertThat(network.calls).isEmpty();

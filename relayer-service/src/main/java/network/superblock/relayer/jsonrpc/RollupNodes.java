@@ -25,6 +25,7 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.relayer.RelayerProperties;
 import network.superblock.service.security.Caller;
 import network.superblock.service.simulation.AccountsJson;
@@ -127,14 +128,12 @@ public final class RollupNodes {
     }
   }
 
-  /** Returns the account's nonce at the latest block. */
-  public long minedNonce(ChainId chain, Address account) {
-    return quantity(call(chain, "eth_getTransactionCount", account.toString(), "latest"))
-        .longValue();
-  }
-
-  public Wei balance(ChainId chain, Address account) {
-    return new Wei(quantity(call(chain, "eth_getBalance", account.toString(), "latest")));
+  /** Returns an account's nonce and balance at the latest block. */
+  public AccountStates.State stateOf(ChainId chain, Address account) {
+    var state =
+        call(chain, AccountsJson.METHOD, AccountsJson.request(List.of(account))).at("/accounts/0");
+    return new AccountStates.State(
+        quantity(state.path("nonce")).longValue(), new Wei(quantity(state.path("balance"))));
   }
 
   /** Returns the nonces of many accounts at the latest block. */
@@ -213,6 +212,18 @@ public final class RollupNodes {
       return crosses(chain, parameters, e) ? LocalOutcome.CROSSES : LocalOutcome.FAILS;
     }
     return crosses(chain, parameters, result) ? LocalOutcome.CATCHES : LocalOutcome.SUCCEEDS;
+  }
+
+  /** Returns whether a call on the latest block reverts only when it gets to the mailbox. */
+  public boolean reachesMailbox(ChainId chain, Address to, Bytes data, long gas) {
+    var request =
+        Map.of("to", to.toString(), "data", data.toString(), "gas", TransactionJson.hex(gas));
+    try {
+      call(chain, "eth_call", request, "latest");
+      return false;
+    } catch (JsonRpcException e) {
+      return isMailboxClosedError(e.data());
+    }
   }
 
   /** Returns whether a call or an estimate with this result has tried to reach another rollup. */

@@ -34,8 +34,8 @@ import org.springframework.web.service.annotation.PostExchange;
 public interface XtApi {
 
   /**
-   * Simulates unsigned calls together, and fills in nonces, gas and fees. Reserves nothing. It skips
-   * the simulation if the calls carry a quote of their shape; see {@link ReusableQuote}.
+   * Simulates unsigned calls together, and fills in nonces, gas and fees. Reserves nothing. It
+   * skips the simulation if the calls carry a quote of their shape; see {@link ReusableQuote}.
    */
   @PostExchange("/xts/prepare")
   PreparedXt prepare(@RequestBody UnsignedXt calls);
@@ -83,6 +83,13 @@ public interface XtApi {
    */
   @PostExchange("/xts")
   StatusResponse submitFor(
+      @RequestHeader(RelayHeaders.CALLER) String caller,
+      @RequestHeader(name = RelayHeaders.USER, required = false) @Nullable Address user,
+      @RequestBody XtSubmission xt);
+
+  /** Submits an xT as {@link #submitFor} does, and waits some seconds for it to commit or fail. */
+  @PostExchange("/xts?wait=COMMITTED")
+  StatusResponse submitAndWaitFor(
       @RequestHeader(RelayHeaders.CALLER) String caller,
       @RequestHeader(name = RelayHeaders.USER, required = false) @Nullable Address user,
       @RequestBody XtSubmission xt);

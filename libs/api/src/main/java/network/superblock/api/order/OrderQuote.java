@@ -1,7 +1,10 @@
 package network.superblock.api.order;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigInteger;
+import network.superblock.api.xt.XtQuote;
 import network.superblock.ethereum.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A non-binding estimate of an order's result and fee, at the rollups' latest blocks.
@@ -10,5 +13,8 @@ import network.superblock.ethereum.Bytes;
  *     prices
  * @param leastFee the same without that margin
  * @param returnData the return data of the contract that the order calls
+ * @param quote lets orders of the same shape skip their simulation; absent if they cannot
  */
-public record OrderQuote(BigInteger fee, BigInteger leastFee, Bytes returnData) {}
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record OrderQuote(
+    BigInteger fee, BigInteger leastFee, Bytes returnData, @Nullable XtQuote quote) {}

@@ -1,7 +1,9 @@
 package network.superblock.api.order;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigInteger;
 import java.time.Instant;
+import network.superblock.api.xt.XtQuote;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.OrdersContract.Order;
 import network.superblock.contracts.Permit2;
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param signature the user's signature of Permit2's {@code PermitWitnessTransferFrom}, by ECDSA or
  *     ERC-1271; at most 8 KiB together with the order's {@code data}
  * @param approval needed only while the user has not allowed Permit2 to spend the token
+ * @param quote from the relayer's quote of such an order; the signature does not cover it. If the
+ *     relayer uses it instead of a simulation, it responds once the xT has committed or failed
  */
 public record SignedOrder(
     ChainId chainId,
@@ -30,7 +34,8 @@ public record SignedOrder(
     Permit2.Permit permit,
     Order order,
     Bytes signature,
-    @Nullable Approval approval) {
+    @Nullable Approval approval,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable XtQuote quote) {
 
   /** Limits an order's size, because an OP rollup's L1 data fee is not bounded by the gas limit. */
   static final int MAX_BYTES = 8 << 10;
@@ -90,6 +95,22 @@ public record SignedOrder(
       throw new IllegalArgumentException(
           "data and signature may have " + MAX_BYTES + " bytes together");
     }
+  }
+
+  /** Creates an order without a quote. */
+  public SignedOrder(
+      ChainId chainId,
+      Address user,
+      Permit2.Permit permit,
+      Order order,
+      Bytes signature,
+      @Nullable Approval approval) {
+    this(chainId, user, permit, order, signature, approval, null);
+  }
+
+  /** Returns the same order with the {@link OrderQuote#quote quote} of its shape, or with none. */
+  public SignedOrder withQuote(@Nullable XtQuote other) {
+    return new SignedOrder(chainId, user, permit, order, signature, approval, other);
   }
 
   /** Returns the calldata of the {@code Orders.execute} call that runs this order. */

@@ -1,0 +1,28 @@
+package network.superblock.relayer;
+
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.client.ApiException;
+import network.superblock.client.SuperblockClient;
+
+/** Has the queue prepare the relayer's xTs. */
+final class Preparation {
+
+  private Preparation() {}
+
+  /**
+   * Prepares calls for a caller, and without their quote if the queue refuses that. A quote's gas
+   * may exceed a rollup's limits, and a queue of the previous release does not know the field.
+   */
+  static PreparedXt of(
+      SuperblockClient network, String caller, boolean checkFunds, UnsignedXt calls) {
+    try {
+      return network.xts().prepareFor(caller, checkFunds, calls);
+    } catch (ApiException.Refused e) {
+      if (calls.quote() == null || e.is("overloaded")) {
+        throw e;
+      }
+      return network.xts().prepareFor(caller, checkFunds, calls.withQuote(null));
+    }
+  }
+}
