@@ -19,15 +19,17 @@ const queries = new QueryClient({ defaultOptions: { queries: { retry: false } } 
 async function getQuote(user: Address, amount: bigint) {
   const client = createClient({ account: user, chain: a, transport: http() }).extend(superblockActions(network));
   const route = await client.buildRoute(swap(amount));
-  const { result: [bought], fee } = await client.quoteOrder(route.order(1n));
-  return { route, amount, bought, fee };
+  const quote = await client.quoteOrder(route.order(1n));
+  return { route, amount, bought: quote.result[0], fee: quote.fee, quote };
 }
 
-async function swapGold({ route, amount, fee }: Quote, minimum: bigint, show: (outcome: Outcome) => void) {
+async function swapGold({ route, amount, ...offer }: Quote, minimum: bigint, show: (outcome: Outcome) => void) {
   show({ kind: 'waiting', text: 'Please sign in your wallet.' });
   await switchChain(config, { chainId: a.id });
   const client = (await getWalletClient(config, { chainId: a.id })).extend(superblockActions(network));
-  const order = await client.sendOrder({ ...route.order(minimum), maxFee: fee });
+  // Without a quote, the SDK simulates the order, and reports a minimum that is too high before the user signs.
+  const quote = minimum <= offer.bought ? offer.quote : undefined;
+  const order = await client.sendOrder({ ...route.order(minimum), maxFee: offer.fee, quote });
   const { xtId, returned } = await client.waitForOrder(order);
 
   const [bought] = decodeFunctionResult({ abi: bridgeAbi, functionName: 'sendAndCall', data: returned });

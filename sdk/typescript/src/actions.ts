@@ -10,8 +10,8 @@ import {
 import { type Route, type RouteParameters, buildRoute, getRemoteAccount } from './route.js';
 import { throwPrintable } from './text.js';
 import {
-  type PrepareXtParameters, type PreparedXt, type SignedXt, type Signers, type XtQuote, prepareXt, quoteXt, sendXt,
-  sendXtSync, signXt, simulateXt,
+  type PrepareXtParameters, type PreparedXt, type QuoteOptions, type SignedXt, type Signers, type XtQuote, prepareXt,
+  quoteXt, sendXt, sendXtSync, signXt, simulateXt,
 } from './xt.js';
 
 type FunctionName<abi extends Abi> = ContractFunctionName<abi, 'nonpayable' | 'payable'>;
@@ -83,7 +83,7 @@ export type SuperblockActions = {
    * });
    */
   sendXtSync<const calls extends readonly unknown[]>(
-    parameters: ((PrepareXtParameters<calls> & Signers) | { xt: SignedXt }) & WaitOptions,
+    parameters: ((PrepareXtParameters<calls> & Signers & QuoteOptions) | { xt: SignedXt }) & WaitOptions,
   ): Promise<CommittedXt>;
 
   /**

@@ -60,7 +60,6 @@ export async function allowPermit2(wallet: Client, rollup: PublicClient, need: N
  */
 export async function allowAccountAccess(wallet: Client, rollup: PublicClient, address: Address, need: Need) {
   const { account, owner, signal } = need;
-  if (account.type !== 'smart' && await kindOf(rollup, owner) !== 'contract') return;
   const orders = { address, abi: ordersAbi };
   const hasAccess = () => rollup.readContract({ ...orders, functionName: 'hasAccountAccess', args: [owner] });
   if (await hasAccess()) return;

@@ -32,6 +32,7 @@ type Posted = 'orders' | 'orders/quote' | 'xts' | 'xts/prepare' | 'xts/simulate'
 /** Maps each path that the SDK requests to its OpenAPI operation. */
 type Operations = { [path in Posted]: paths[`/api/v1/${path}`]['post'] } & {
   [path: `xts?wait=${string}`]: paths['/api/v1/xts']['post'];
+  'xts/prepare?simulate=true': paths['/api/v1/xts/prepare']['post'];
   relayer: paths['/api/v1/relayer']['get'];
   [path: `xts/${Hash}`]: paths['/api/v1/xts/{xtId}']['get'];
 };

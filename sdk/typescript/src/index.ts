@@ -18,4 +18,4 @@ export {
 export type { Schemas, paths as Paths } from './openapi.js';
 export type { CommittedOrder, OrderParameters, OrderQuote, SentOrder, SignedOrder } from './order.js';
 export type { Route, RouteCall, RouteContext, RouteParameters, RouteStep } from './route.js';
-export type { CallOptions, PrepareXtParameters, PreparedXt, SignedXt, XtQuote } from './xt.js';
+export type { CallOptions, PrepareXtParameters, PreparedXt, QuoteOptions, SignedXt, XtQuote } from './xt.js';

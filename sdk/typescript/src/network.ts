@@ -41,6 +41,14 @@ export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'br
  */
 export function getAddresses({ mailbox }: Pick<Network, 'mailbox'>): Addresses {
   check.address(mailbox, 'mailbox');
+  if (latest?.mailbox !== getAddress(mailbox)) latest = addressesOf(mailbox);
+  return { ...latest };
+}
+
+/** The addresses that were computed last. Computing them hashes the contracts' code, which takes milliseconds. */
+let latest: Addresses | undefined;
+
+function addressesOf(mailbox: Address): Addresses {
   const router = created(initCode.router, mailbox);
   const [adapter, orders] = [created(initCode.adapter, router), created(initCode.orders, router)];
   return {

@@ -14,16 +14,20 @@ import { BackOff, type TimeoutOptions, limited, relayerOf, request } from './htt
 import * as check from './input.js';
 import { type Network, getAddresses, rollupClient, timeOf } from './network.js';
 import { isNonceUsed, releaseNonce, reserveNonce, withNextNonce } from './nonce.js';
+import type { Schemas } from './openapi.js';
 import type { Approval } from './permit.js';
 import { requireReceivers } from './receiver.js';
 import { about, submit } from './submit.js';
-import { abortable, requireSigner, untilSignatureHolds } from './wallet.js';
+import { abortable, kindOf, requireSigner, untilSignatureHolds } from './wallet.js';
 
 /** An order's default lifetime. It is long enough that an OP rollup can still execute the order after an outage. */
 const DEFAULT_SECONDS = 15 * 60;
 
 /** A relayer refuses an order whose deadline is closer than this. */
 const MIN_SECONDS = 15;
+
+/** How long a quote's fee is reused. Its margin does not cover the gas prices of much later blocks. */
+const QUOTE_MILLIS = 30_000;
 
 const NEEDS_ACCOUNT = 'An order needs a client with an account and a chain.';
 
@@ -62,6 +66,22 @@ export type OrderParameters<
   signatureGas?: number;
   /** The order's deadline in Unix seconds; by default 15 minutes after the rollup's latest block. */
   deadline?: number;
+  /**
+   * The result of `quoteOrder`. An order that differs from the quoted one only in its user, amounts and arguments is
+   * then signed without a simulation, so its failure shows only after the signature.
+   */
+  quote?: Pick<OrderQuote, 'reusable'>;
+};
+
+/** The relayer's response for orders of one shape. */
+type RelayerQuote = {
+  shape: string;
+  /** The time until which the fee is used, by `Date.now()`. */
+  expires: number;
+  relayer: Address;
+  fee: bigint;
+  leastFee: bigint;
+  quote?: Schemas['XtQuote'];
 };
 
 /** An order's predicted outcome at the rollups' latest blocks. It is unverified, and not a guarantee. */
@@ -75,6 +95,8 @@ export type OrderQuote<
    * The relayer's gas fee plus a 25% margin, in the token that pays the fee. Pass it to `sendOrder` as `maxFee`.
    */
   fee: bigint;
+  /** What orders with this `quote` reuse. The SDK updates it when it has to quote again. */
+  reusable: RelayerQuote;
 };
 
 /** The body of `POST /api/v1/orders`. */
@@ -95,6 +117,7 @@ export type SignedOrder = {
   };
   signature: Hex;
   approval?: Approval;
+  quote?: Schemas['XtQuote'];
 };
 
 /** An order that the relayer has accepted. If its xT ends without a commit, the order is retried in a new xT. */
@@ -144,6 +167,7 @@ const orderFields = check.fields({
   maxFee: check.optional(check.amount),
   signatureGas: check.optional(check.count),
   deadline: check.optional(check.deadline),
+  quote: check.optional(check.rule((it: any) => typeof it?.reusable?.shape === 'string', 'a result of quoteOrder')),
   ...check.timeoutFields,
 });
 
@@ -168,9 +192,9 @@ export async function quoteOrder(client: Client, network: Network, parameters: O
     ...[token, app].map((address) => requireContract(network, chainId, address)),
     requireReceivers(network, { chainId, user, app, data: encodeFunctionData(parameters), receive }),
   ]);
-  const { fee, returnData } = await askRelayer(client, network, parameters);
+  const { returnData, reusable } = await askRelayer(client, network, parameters);
   try {
-    return { fee, result: decodeFunctionResult({ abi, functionName, data: returnData }) };
+    return { fee: reusable.fee, result: decodeFunctionResult({ abi, functionName, data: returnData }), reusable };
   } catch {
     throw new BadResponseError("The quote's result is missing, or does not fit the ABI.");
   }
@@ -207,7 +231,7 @@ async function sign(
     throw new InvalidInputError('deadline', mistake);
   }
   const since = performance.now();
-  const { relayer, fee: asked, leastFee } = await askRelayer(client, network, parameters, signal);
+  const { relayer, fee: asked, leastFee, quote } = await quoteFor(client, network, parameters, signal);
   if (leastFee > maxFee) throw refused(`its fee is ${leastFee}, and maxFee allows ${maxFee}`);
   // Pay the quoted fee, but at most `maxFee`. The quote includes a safety margin, so the relayer accepts less.
   const fee = asked < maxFee ? asked : BigInt(maxFee);
@@ -218,12 +242,14 @@ async function sign(
   );
   const need = { account, chainId, token, owner: user, spender: permit2, amount, deadline: deadline(), signal };
   const approval = await allowPermit2(client, rollup, need);
-  if (isAddressEqual(parameters.address, bridge) && parameters.functionName === 'sendAndCall') {
-    await allowAccountAccess(client, rollup, orders, need);
+  // The Permit2 approval may just have deployed the user's smart wallet, which looked like an EOA before.
+  const kind = await kindOf(rollup, user);
+  if (account.type === 'smart' || kind === 'contract') {
+    if (isAddressEqual(parameters.address, bridge) && parameters.functionName === 'sendAndCall') {
+      await allowAccountAccess(client, rollup, orders, need);
+    }
+    await requireReceivers(network, payment);
   }
-  // Check again that the order's receiver exists on the receiving rollup. The Permit2 approval may just have deployed
-  // the user's smart wallet, which looked like an EOA during the first check.
-  await requireReceivers(network, payment);
 
   const order = {
     app: parameters.address,
@@ -247,8 +273,8 @@ async function sign(
     } as const;
     signal.throwIfAborted();
     const signature = await signTypedData(client, { account, ...typedData });
-    await untilSignatureHolds(rollup, { user, permit2, hash: hashTypedData(typedData), signature }, signal);
-    return { chainId, user, permit, order, signature, approval };
+    await untilSignatureHolds(rollup, { user, kind, permit2, hash: hashTypedData(typedData), signature }, signal);
+    return { chainId, user, permit, order, signature, approval, quote };
   });
 }
 
@@ -265,6 +291,9 @@ export async function sendOrder(
   try {
     return { xtId: await relay(network, signed, abi, { timeout: left, signal }), signed, abi };
   } catch (error) {
+    // The quoted fee is outdated, so the next order gets a new quote.
+    const isOutdated = error instanceof RequestFailedError && error.problem === 'fee-too-low';
+    if (isOutdated && 'quote' in parameters && parameters.quote) parameters.quote.reusable.expires = 0;
     throw about(error, { signed });
   }
 }
@@ -339,6 +368,24 @@ function payerOf({ account, chain }: Client, { spend, receive, feeFromProceeds }
   return { account, chainId: chain.id, token, forApp: BigInt(spend?.amount ?? 0n), proceedsToken };
 }
 
+/** Returns the given quote if it is recent and fits the order. Otherwise quotes again, and updates an outdated one. */
+async function quoteFor(client: Client, network: Network, parameters: OrderParameters, signal: AbortSignal) {
+  const given = parameters.quote?.reusable;
+  const fitting = given?.shape === shapeOf(client, network, parameters) ? given : undefined;
+  if (fitting && Date.now() < fitting.expires) return fitting;
+  const { reusable } = await askRelayer(client, network, parameters, signal);
+  return Object.assign(fitting ?? {}, reusable);
+}
+
+/** Describes all that an order's fee depends on, which leaves out its user, its amounts and its arguments. */
+function shapeOf(client: Client, network: Network, parameters: OrderParameters): string {
+  const { chainId, token, proceedsToken } = payerOf(client, parameters);
+  const { address, signatureGas } = parameters;
+  const data = encodeFunctionData(parameters);
+  const call = [address, data.slice(0, 10), data.length];
+  return [relayerOf(network).url, chainId, token, proceedsToken, signatureGas, ...call].join().toLowerCase();
+}
+
 /** Gets the relayer's quote for an order, or throws if the relayer would reject the order. */
 async function askRelayer(client: Client, network: Network, parameters: OrderParameters, signal?: AbortSignal) {
   const offer = await request(relayerOf(network), 'relayer', undefined, signal);
@@ -355,7 +402,15 @@ async function askRelayer(client: Client, network: Network, parameters: OrderPar
     throw explained(error, abi);
   });
   if (![quote?.fee, quote?.leastFee].every((it) => /^\d{1,77}$/.test(`${it}`))) throw refused('its quote cannot be read');
-  return { ...quote, relayer: offer.address, fee: BigInt(quote.fee), leastFee: BigInt(quote.leastFee) };
+  const reusable: RelayerQuote = {
+    shape: shapeOf(client, network, parameters),
+    expires: Date.now() + QUOTE_MILLIS,
+    relayer: offer.address,
+    fee: BigInt(quote.fee),
+    leastFee: BigInt(quote.leastFee),
+    quote: quote.quote,
+  };
+  return { returnData: quote.returnData, reusable };
 }
 
 function explained(error: unknown, abi: Abi | undefined): unknown {

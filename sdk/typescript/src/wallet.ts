@@ -16,8 +16,10 @@ const BAD_DELEGATE =
 
 const erc1271Abi = parseAbi(['function isValidSignature(bytes32 hash, bytes signature) view returns (bytes4)']);
 
+type Kind = 'plain' | 'delegated' | 'contract';
+
 /** Classifies an account. A `delegated` one has EIP-7702 code, but its key still works on every rollup. */
-export async function kindOf(rollup: PublicClient, address: Address): Promise<'plain' | 'delegated' | 'contract'> {
+export async function kindOf(rollup: PublicClient, address: Address): Promise<Kind> {
   const code = await rollup.getCode({ address });
   if (!code) return 'plain';
   return code.startsWith(DELEGATION) ? 'delegated' : 'contract';
@@ -59,7 +61,7 @@ export async function requireSigner(rollup: PublicClient, { address }: Account, 
  */
 export async function untilSignatureHolds(
   rollup: PublicClient,
-  { user, permit2, hash, signature }: { user: Address; permit2: Address; hash: Hash; signature: Hex },
+  { user, kind, permit2, hash, signature }: { user: Address; kind: Kind; permit2: Address; hash: Hash; signature: Hex },
   signal: AbortSignal,
 ) {
   const holds = async (form: Hex) => VALID === await rollup.readContract({
@@ -67,7 +69,7 @@ export async function untilSignatureHolds(
   }).catch(absent);
   if (signature === '0x') return poll(() => holds(signature), signal);
   const ofKey = keySignature(signature);
-  if (ofKey && await kindOf(rollup, user) === 'delegated' && !await holds(ofKey)) {
+  if (ofKey && kind === 'delegated' && !await holds(ofKey)) {
     throw new WalletError('signature-refused', BAD_DELEGATE);
   }
 }

@@ -77,6 +77,16 @@ export type XtQuote<calls extends readonly unknown[] = readonly unknown[]> = {
   fee: bigint;
   /** The prepared xT. Pass it to `signXt` to send exactly these calls. */
   prepared: PreparedXt;
+  /** What `sendXtSync` reuses if you pass it this `quote`. The SDK updates it when it has to quote again. */
+  reusable: { quote?: Schemas['XtQuote'] };
+};
+
+export type QuoteOptions = {
+  /**
+   * The result of `quoteXt`. Calls that differ from the quoted ones only in their senders, ether and arguments are then
+   * signed without a simulation, so their failure shows only afterwards. If their xT fails, the SDK quotes again.
+   */
+  quote?: Pick<XtQuote, 'prepared' | 'reusable'>;
 };
 
 /** The body of `POST /api/v1/xts`. */
@@ -132,20 +142,41 @@ const checkSignedXt = check.fields({
   transactions: check.listOf(check.fields({ chainId: check.chainId, rawTransactions: check.listOf(check.hex) })),
 });
 
+const checkQuote = check.rule(
+  (quote: any) => typeof quote?.prepared === 'object' && typeof quote.reusable === 'object',
+  'a result of quoteXt',
+);
+
 export async function prepareXt<calls extends readonly unknown[]>(
   client: Client,
   network: Network,
   parameters: PrepareXtParameters<calls>,
 ): Promise<PreparedXt> {
+  return (await prepare(client, network, parameters, {})).prepared;
+}
+
+/**
+ * Prepares calls, and says whether the kept quote has replaced their simulation. A simulation updates that quote.
+ *
+ * @param simulates whether to simulate the calls even if they have the quote's shape
+ */
+async function prepare<calls extends readonly unknown[]>(
+  client: Client,
+  network: Network,
+  parameters: PrepareXtParameters<calls>,
+  reusable: XtQuote['reusable'],
+  simulates = false,
+): Promise<{ prepared: PreparedXt; reused: boolean }> {
   checkParameters(parameters, '');
   const given = parameters.calls as readonly any[];
   const legs = byChain(given.map((call, index) => ownCall(client, call, index)));
   if (legs.length === 0) throw new BaseError('An xT needs a call.');
   const serveFrom = client.account?.address ?? legs[0][0].from;
-  const response = await request(network, 'xts/prepare', {
+  const response = await request(network, simulates ? 'xts/prepare?simulate=true' : 'xts/prepare', {
     legs: legs.map((calls) => ({ chainId: calls[0].chainId, calls: calls.map(asJson) })),
     deadline: parameters.deadline,
     serveFrom,
+    quote: reusable.quote,
   });
   if (response?.wouldCommit !== true) {
     const abi = [...(parameters.abi ?? []), ...given.flatMap((call) => call.abi ?? [])];
@@ -176,7 +207,9 @@ export async function prepareXt<calls extends readonly unknown[]>(
   if (fee > maxFee) {
     throw differs(`its gas may cost ${formatEther(fee)} ether, and maxFee allows ${formatEther(maxFee)}`);
   }
-  return prepared;
+  const reused = response.reused === true;
+  if (!reused) reusable.quote = response.quote;
+  return { prepared, reused };
 }
 
 export async function quoteXt<calls extends readonly unknown[]>(
@@ -184,7 +217,8 @@ export async function quoteXt<calls extends readonly unknown[]>(
   network: Network,
   parameters: PrepareXtParameters<calls>,
 ): Promise<XtQuote<calls>> {
-  const prepared = await prepareXt(client, network, parameters);
+  const reusable = {};
+  const { prepared } = await prepare(client, network, parameters, reusable);
   const baseFees = new Map(await Promise.all(byChain(prepared.transactions).map(async ([{ chainId }]) =>
     [chainId, (await rollupClient(network, chainId).getBlock()).baseFeePerGas ?? 0n] as const)));
   const calls = (parameters.calls as readonly any[]).map((call, i) => ({ ...call, ...ownCall(client, call, i) }));
@@ -200,7 +234,7 @@ export async function quoteXt<calls extends readonly unknown[]>(
     const fee = prepared.transactions.reduce((sum, { chainId, maxPriorityFeePerGas: tip }, i) =>
       sum + BigInt(whole(prepared.results[i].gasUsed) + BINDING_GAS) * (baseFees.get(chainId)! + tip)
         + BigInt(prepared.results[i].l1Fee), 0n);
-    return { results, fee, prepared } as XtQuote<calls>;
+    return { results, fee, prepared, reusable } as XtQuote<calls>;
   } catch {
     throw new BadResponseError("The quote's result is missing, or does not fit the ABI.");
   }
@@ -256,15 +290,55 @@ export async function sendXt<calls extends readonly unknown[]>(
 export async function sendXtSync<calls extends readonly unknown[]>(
   client: Client,
   network: Network,
-  { until, ...parameters }: ({ xt: SignedXt } | (PrepareXtParameters<calls> & Signers)) & WaitOptions,
+  given: ({ xt: SignedXt } | (PrepareXtParameters<calls> & Signers)) & QuoteOptions & WaitOptions,
 ): Promise<CommittedXt> {
+  const { until, quote, ...parameters } = given;
   checkWaitOptions({ until });
-  const xt = await signedXtOf(client, network, parameters);
   const calls = 'calls' in parameters ? parameters.calls as readonly any[] : [];
   const abi = [...(parameters.abi ?? []), ...calls.flatMap((call) => call.abi ?? [])];
-  return submitXtSync(network, xt, { ...parameters, until, abi }).catch((error) => {
-    throw about(error, { xtId: error?.xtId ?? idOf(xt), xt });
-  });
+  let end: number | undefined;
+  const send = (xt: SignedXt) => {
+    end ??= performance.now() + (parameters.timeout ?? Infinity);
+    const timeout = Math.max(0, Math.ceil(end - performance.now()));
+    return submitXtSync(network, xt, { until, abi, timeout, signal: parameters.signal }).catch((error) => {
+      throw about(error, { xtId: error?.xtId ?? idOf(xt), xt });
+    });
+  };
+  if (quote === undefined) return send(await signedXtOf(client, network, parameters));
+  if ('xt' in parameters) throw new InvalidInputError('quote', 'cannot be set with `xt`');
+  checkQuote(quote, 'quote');
+  return sendQuoted(client, network, parameters, quote.reusable, send);
+}
+
+/** Signs calls with a quote. If their xT fails and was not simulated, this simulates them and sends them once more. */
+async function sendQuoted<calls extends readonly unknown[]>(
+  client: Client,
+  network: Network,
+  parameters: PrepareXtParameters<calls> & Signers,
+  reusable: XtQuote['reusable'],
+  send: (xt: SignedXt) => Promise<CommittedXt>,
+): Promise<CommittedXt> {
+  const sign = (prepared: PreparedXt) => signXt(client, network, { ...parameters, prepared });
+  const first = await prepare(client, network, parameters, reusable);
+  const xt = await sign(first.prepared);
+  try {
+    return await send(xt);
+  } catch (failure) {
+    if (!first.reused || !(failure instanceof XtFailedError)) throw failure;
+    const hasTimeLeft = failure.status === 'EXPIRED' && parameters.deadline === undefined;
+    if (failure.status !== 'ABORTED' && !hasTimeLeft) throw failure;
+    const { prepared } = await prepare(client, network, parameters, reusable, true).catch((error) => {
+      throw about(error, { xtId: failure.xtId, xt });
+    });
+    // Anybody may submit an aborted xT again, so with another nonce both could run.
+    if (lastNonceOf(prepared) !== lastNonceOf(first.prepared)) throw failure;
+    return send(await sign(prepared));
+  }
+}
+
+/** Returns the nonce of the call that uses the mailbox in an xT that has a quote. */
+function lastNonceOf({ transactions }: PreparedXt): number | undefined {
+  return byChain(transactions)[0].at(-1)?.nonce;
 }
 
 /** Returns the given signed xT, or prepares and signs the given calls. */

@@ -247,3 +247,46 @@ test("the relayer's word that a nonce is used counts while the rollup cannot con
   const { client } = await relaying(t, allowed, { orders: () => problem(422, 'would-fail', { reason }) });
   await assert.rejects(client.sendOrder(parameters), { name: 'NonceUsedError' });
 });
+
+/** Plays a rollup on which only the user has no code. */
+const withContracts = (request) => (request.method === 'eth_getCode' && request.params[0] !== account.address
+  ? { id: request.id, result: '0x60' }
+  : rollup(allowed)(request));
+
+test('an order carries its quote to the relayer, and later orders of its shape need no other', async (t) => {
+  const gas = { chainId: A };
+  const quoted = () => ({ ...quote, returnData: id(1), quote: gas });
+  const { client, sentTo } = await relaying(t, allowed, {
+    [`/rpc/${A}`]: withContracts, 'orders/quote': quoted,
+  });
+  await client.sendOrder(parameters);
+  const shown = await client.quoteOrder(parameters);
+
+  await client.sendOrder({ ...parameters, quote: shown, args: [8n], spend: { token, amount: 50n } });
+
+  assert.equal(sentTo('orders/quote').length, 2);
+  assert.equal(sentTo('relayer').length, 2);
+  assert.deepEqual(sentTo('orders').map(({ body }) => [body.quote, body.order.fee]), [[gas, '5'], [gas, '5']]);
+  await client.sendOrder({ ...parameters, quote: shown, address: token });
+  assert.equal(sentTo('orders/quote').length, 3);
+  await assert.rejects(client.sendOrder({ ...parameters, quote: shown, maxFee: 3n }), /maxFee allows 3/);
+  await assert.rejects(client.sendOrder({ ...parameters, quote: 5n }), { field: 'quote' });
+});
+
+test("an order's quote is renewed when it is old, or when its fee was too low", async (t) => {
+  const { client, routes, sentTo } = await relaying(t, allowed, {
+    [`/rpc/${A}`]: withContracts,
+    'orders/quote': () => ({ ...quote, returnData: id(1) }),
+  });
+  const quoted = { ...parameters, quote: await client.quoteOrder(parameters) };
+  routes.orders = inSequence(problem(422, 'fee-too-low'), { xtId: id(1) });
+  await assert.rejects(client.sendOrder(quoted), { problem: 'fee-too-low' });
+
+  await client.sendOrder(quoted);
+  await client.sendOrder(quoted);
+  assert.equal(sentTo('orders/quote').length, 2);
+  const later = Date.now() + 30_001;
+  t.mock.method(Date, 'now', () => later);
+  await client.sendOrder(quoted);
+  assert.equal(sentTo('orders/quote').length, 3);
+});

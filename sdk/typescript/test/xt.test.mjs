@@ -259,3 +259,60 @@ test('a refusal has the name of its problem, and an endless response is cut off'
   await assert.rejects(client.sendXt({ xt }), { name: 'RequestFailedError', status: 429, problem: 'signer-limit' });
   await assert.rejects(client.simulateXt({ xt }), /too large/);
 });
+
+const ending = (status) => ({
+  xtId: id(1), status, timeline: [{ id: 1, xtId: id(1), event: status, status, results: [], reason: seatTaken }],
+});
+
+/** Plays a queue that reuses every quote, and whose xTs end as given. Each simulation returns another quote. */
+async function quoting(t, endings, onRequote = () => {}) {
+  let simulations = 0;
+  const simulated = (response) => {
+    for (const leg of response.legs) leg.results = [{ gasUsed: 1, l1Fee: '0', returnData: id(1) }];
+    response.quote = { inbox: [++simulations] };
+  };
+  const started = await start(t, {
+    'xts/prepare': (body) => preparing(body.quote ? (it) => Object.assign(it, { reused: true }) : simulated)(body),
+    'xts/prepare?simulate=true': preparing((response) => [simulated, onRequote].map((change) => change(response))),
+    'xts?wait=INCLUDED': inSequence(...endings.map(ending)),
+    [`/rpc/${A}`]: () => ({ result: {} }),
+    [`/rpc/${B}`]: () => ({ result: {} }),
+  });
+  return { ...started, quote: await started.client.quoteXt({ calls }) };
+}
+
+for (const failure of ['ABORTED', 'EXPIRED']) {
+  test(`sendXtSync reuses a quote, and quotes again when its xT is ${failure}`, async (t) => {
+    const { client, quote, sentTo } = await quoting(t, ['INCLUDED', failure, 'INCLUDED']);
+
+    for (let i = 0; i < 3; i++) assert.equal((await client.sendXtSync({ calls, quote })).status, 'INCLUDED');
+
+    assert.deepEqual(sentTo('xts/prepare').map(({ body }) => body.quote?.inbox[0]), [undefined, 1, 1, 2]);
+    assert.equal(sentTo('xts/prepare?simulate=true').length, 1);
+    assert.equal(sentTo('xts?wait=INCLUDED').length, 4);
+  });
+}
+
+for (const [when, endings, onRequote, sent] of [
+  ['it was cancelled', ['CANCELLED'], undefined, 1],
+  ['the second xT fails too', ['ABORTED'], undefined, 2],
+  ['its simulation fails', ['ABORTED'], (response) => Object.assign(response, { wouldCommit: false }), 1],
+  ['both xTs could run', ['ABORTED'], ({ legs }) => legs[0].transactions[0].nonce++, 1],
+]) {
+  test(`an xT from a quote is not signed again if ${when}`, async (t) => {
+    const { client, quote, signed } = await quoting(t, endings, onRequote);
+
+    await assert.rejects(client.sendXtSync({ calls, quote }), { name: 'XtFailedError', xtId: id(1) });
+
+    assert.equal(signed.length, 2 * sent);
+  });
+}
+
+test('only sendXtSync takes a quote, because it sees the xT fail', async (t) => {
+  const { client, quote } = await quoting(t, ['INCLUDED']);
+  const refusal = { name: 'InvalidInputError', field: 'quote' };
+
+  await assert.rejects(client.sendXt({ calls, quote }), refusal);
+  await assert.rejects(client.sendXtSync({ calls, quote: quote.prepared }), refusal);
+  await assert.rejects(client.sendXtSync({ xt: { transactions: [] }, quote }), refusal);
+});
