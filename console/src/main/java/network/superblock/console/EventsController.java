@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import network.superblock.service.http.HttpProperties;
 import network.superblock.service.http.ProblemType;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ class EventsController {
 
   static final String LAST_ID = "Last-Event-ID";
   static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
   /**
    * An event of one of the network's services.
@@ -91,7 +93,7 @@ class EventsController {
    */
   private static ServerSentEvent<Event> frame(Event event, Map<String, String> ids) {
     // Ignore a third-party sequencer's malformed SSE ids: clients could not resume from them.
-    if (event.id() != null && event.id().matches("\\d{1,18}")) {
+    if (event.id() != null && NUMBER.matcher(event.id()).matches()) {
       ids.put(event.service(), event.id());
     }
     var id = ids.entrySet().stream().map(Object::toString).collect(joining(","));

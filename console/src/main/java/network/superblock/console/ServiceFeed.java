@@ -20,6 +20,8 @@ import org.springframework.web.reactive.function.client.WebClientResponseExcepti
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * Shares one service's event stream among all readers. Each reader has its own offset in a bounded
@@ -143,7 +145,8 @@ final class ServiceFeed {
           if (indexed.index() == 0) {
             sink.next(connected);
           } else if (frame.event() != null) {
-            sink.next(new Event(service.name(), frame.event(), frame.id(), frame.data()));
+            sink.next(
+                new Event(service.name(), frame.event(), frame.id(), serialized(frame.data())));
           }
         })
         .doOnError(WebClientResponseException.Gone.class, _ -> last.set(""))
@@ -152,5 +155,12 @@ final class ServiceFeed {
         .concatWith(Mono.delay(RETRY).then(Mono.empty()))
         .repeat()
         .distinctUntilChanged();
+  }
+
+  /** Serializes an event's data once, instead of once for each reader. */
+  private static @Nullable JsonNode serialized(@Nullable JsonNode data) {
+    return data == null
+        ? null
+        : JsonNodeFactory.instance.rawValueNode(new RawValue(data.toString()));
   }
 }
