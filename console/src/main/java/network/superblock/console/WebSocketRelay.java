@@ -12,8 +12,8 @@ import org.springframework.web.reactive.socket.WebSocketSession;
 import org.springframework.web.reactive.socket.server.support.HandshakeWebSocketService;
 import org.springframework.web.reactive.socket.server.upgrade.ReactorNettyRequestUpgradeStrategy;
 import org.springframework.web.server.ServerWebExchange;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.client.WebsocketClientSpec;
 import reactor.netty.http.server.WebsocketServerSpec;
@@ -63,22 +63,28 @@ final class WebSocketRelay {
         .handleRequest(
             exchange,
             caller -> {
-              // Join fragments from now on. The first may arrive before the sequencer has accepted.
-              var messages = JsonRpcSockets.receive(caller);
-              return upstream
-                  .handle((from, to) ->
-                      Mono.firstWithSignal(requests(messages, to), responses(from, caller)))
-                  .then()
-                  .onErrorResume(_ -> JsonRpcSockets.refuse(caller, LOST));
+              var outbound = Sinks.<WebsocketOutbound>one();
+              var responses =
+                  upstream
+                      .handle((from, to) -> {
+                        var _ = outbound.tryEmitValue(to);
+                        return responses(from, caller);
+                      })
+                      .then()
+                      .doOnError(_ -> outbound.tryEmitEmpty())
+                      .onErrorResume(_ -> JsonRpcSockets.close(caller, LOST));
+              // Read at once, because a message may arrive before the sequencer has accepted.
+              return Mono.firstWithSignal(requests(caller, outbound.asMono()), responses);
             })
         .subscribeOn(JsonRpcSockets.eventLoopOf(exchange));
   }
 
-  private static Mono<Void> requests(Flux<byte[]> messages, WebsocketOutbound to) {
-    return messages
+  private static Mono<Void> requests(WebSocketSession caller, Mono<WebsocketOutbound> outbound) {
+    return JsonRpcSockets.receive(caller)
         .map(text -> new TextWebSocketFrame(Unpooled.wrappedBuffer(text)))
         // A send fails when the sequencer has closed. The other direction then reports its reason.
-        .concatMap(frame -> to.sendObject(frame).then().onErrorComplete(), 0)
+        .concatMap(
+            frame -> outbound.flatMap(to -> to.sendObject(frame).then()).onErrorComplete(), 0)
         .then();
   }
 

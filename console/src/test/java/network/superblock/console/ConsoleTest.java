@@ -126,6 +126,14 @@ class ConsoleTest {
       return new SimpleUrlHandlerMapping(Map.of("/", either), 0);
     }
 
+    @Bean
+    WebFilter slowHandshakes() {
+      return (exchange, chain) ->
+          isSlow && exchange.getRequest().getHeaders().getUpgrade() != null
+              ? Mono.never()
+              : chain.filter(exchange);
+    }
+
     /** A sequencer cuts a large response into frames in the same way. */
     private static WebSocketMessage frame(WebSocketSession session, int index, String text) {
       var isLast = index == FRAMES - 1;
@@ -167,6 +175,7 @@ class ConsoleTest {
   private static ConfigurableApplicationContext context;
   private static URI base;
   private static volatile boolean isFull;
+  private static volatile boolean isSlow;
   private static volatile List<Map<String, ?>> registry = List.of();
   private static final List<String> paths = new CopyOnWriteArrayList<>();
   private static final List<String> credentials = new CopyOnWriteArrayList<>();
@@ -438,6 +447,16 @@ class ConsoleTest {
   void aWebSocketWhoseMessageIsTooLargeClosesWithAReason() {
     for (var i = 0; i < 20; i++) {
       assertThat(closeOf("x".repeat((1 << 20) + 1))).isEqualTo("1009 the message is too large");
+    }
+  }
+
+  @Test
+  void aMessageThatIsTooLargeIsRefusedBeforeTheSequencerHasAccepted() {
+    isSlow = true;
+    try {
+      assertThat(closeOf("x".repeat((1 << 20) + 1))).isEqualTo("1009 the message is too large");
+    } finally {
+      isSlow = false;
     }
   }
 
