@@ -334,12 +334,13 @@ public final class OrderRelay {
   }
 
   /**
-   * Prepares calls with their quote. Returns empty if the order would be refused, which only a
-   * simulation may decide, because a quote overstates the cost and may be wrong.
+   * Prepares calls with their quote. Returns empty if the quoted gas would make the relayer refuse
+   * the order, which only a simulation may decide, because a quote overstates the cost and may be
+   * wrong.
    */
   private Optional<PreparedXt> fromQuote(Relay relay, SignedOrder signed, UnsignedXt calls) {
     return Optional.of(prepare(relay, calls))
-        .filter(it -> it.wouldCommit() && terms.refusalOf(signed, costOf(it)).isEmpty());
+        .filter(it -> !it.reusesQuote() || terms.refusalOf(signed, costOf(it)).isEmpty());
   }
 
   private PreparedXt prepare(Relay relay, UnsignedXt calls) {

@@ -11,15 +11,15 @@ final class Preparation {
   private Preparation() {}
 
   /**
-   * Prepares calls for a caller, and without their quote if the queue refuses that. A quote's gas
-   * may exceed a rollup's limits, and a queue of the previous release does not know the field.
+   * Prepares calls for a caller, and without their quote if the queue refuses that. During an
+   * upgrade, a replica of the previous release does not know the field.
    */
   static PreparedXt of(
       SuperblockClient network, String caller, boolean checkFunds, UnsignedXt calls) {
     try {
       return network.xts().prepareFor(caller, checkFunds, calls);
     } catch (ApiException.Refused e) {
-      if (calls.quote() == null || e.is("overloaded")) {
+      if (calls.quote() == null || !e.is("malformed-body")) {
         throw e;
       }
       return network.xts().prepareFor(caller, checkFunds, calls.withQuote(null));

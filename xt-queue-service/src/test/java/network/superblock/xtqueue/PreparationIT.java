@@ -410,8 +410,10 @@ class PreparationIT {
     var calls = new UnsignedXt(List.of(leg), null, wallet.address(), forged);
 
     assertThat(prepare(calls).unsafeAlone()).containsExactly(new TransactionPosition(A, 0));
+    crosses(USED);
+    var funded = swap(wallet, 1).withQuote(prepare(swap(wallet, 1)).quote());
     onB.knowsSenders(0, 1);
-    assertThat(requireNonNull(prepare(calls).reason()).detail()).contains("insufficient funds");
+    assertThat(requireNonNull(prepare(funded).reason()).detail()).contains("insufficient funds");
 
     var json = ApiJson.MAPPER.writeValueAsString(calls);
     Map.of(
@@ -425,6 +427,17 @@ class PreparationIT {
             "\"chainId\":" + A)
         .forEach((valid, absurd) ->
             assertProblem(raw.post(PATH, json.replace(valid, absurd)), 400, "malformed-body"));
+  }
+
+  @Test
+  void aQuoteWithTooMuchGasIsReplacedInsteadOfRefusingTheCalls() {
+    crosses(USED);
+    var fresh = requireNonNull(prepare(swap(wallet, 1)).quote());
+    var most = new XtQuote.QuotedGas(LegBudget.GAS_LIMITS, USED);
+    var added = new XtQuote.AddedLeg(B, List.of(A), null, List.of(), most);
+    var bloated = new XtQuote(A, fresh.calls(), fresh.inbox(), List.of(added));
+
+    assertThat(prepare(swap(wallet, 1).withQuote(bloated)).quote()).isEqualTo(fresh);
   }
 
   @Test

@@ -158,7 +158,14 @@ public final class XtPreparer {
       CallerName caller, UnsignedXt xt, Format format, boolean checksFunds, boolean simulates) {
     var quote = Quotes.fitting(xt).filter(it -> !simulates && hasOnlyActiveRollups(it));
     if (quote.isPresent()) {
-      return Mono.defer(() -> fromQuote(caller, xt, quote.get(), format, checksFunds));
+      // A quote may overstate the gas. So only a simulation refuses calls, and it replaces the
+      // quote.
+      return Mono.defer(() -> fromQuote(caller, xt, quote.get(), format, checksFunds))
+          .filter(PreparedXt::wouldCommit)
+          .onErrorComplete(e ->
+              e instanceof SimulationException it
+                  && it.kind() == SimulationException.Kind.SEQUENCER_DECLINED)
+          .switchIfEmpty(prepare(caller, xt.withQuote(null), format, checksFunds, simulates));
     }
     return withPlan(
         caller,
