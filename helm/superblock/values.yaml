@@ -98,10 +98,11 @@ defaults:
   topologySpreadConstraints: [] # -- Empty: over hosts. The chart adds a missing labelSelector
 
 # Each takes the values of `defaults`. With the optimizing compiler, four of them warm up so slowly after a restart that
-# xTs expire: see docs/performance.md, "JVM options".
+# xTs expire. The queue uses it only with a second replica, unless you set it here: see docs/performance.md,
+# "JVM options".
 services:
   slot-service: { optimizingCompiler: false } # -- The publisher: decides xTs
-  xt-queue-service: { optimizingCompiler: false } # -- Admits and ranks xTs
+  xt-queue-service: {} # -- Admits and ranks xTs
   block-store-service: { optimizingCompiler: false } # -- Checks and stores blocks
   superblock-service: {} # -- Publishes superblocks on L1
   console: {} # -- The web page and the one address of all APIs

@@ -53,6 +53,10 @@ The services of this release by name, in JSON. Each has its values merged over `
   {{- else if $service.single }}
     {{- $_ := set $service "replicas" (dig "opStack" "members" 1 $service) }}
   {{- end }}
+  {{- /* xTs wait for the queue, so only a second replica can cover the slow start of the optimizing compiler. */}}
+  {{- if eq $name "xt-queue-service" | and (lt (int $service.replicas) 2) }}
+    {{- $_ := set $service "optimizingCompiler" (first $own | default dict | dig "optimizingCompiler" false) }}
+  {{- end }}
   {{- if $service.enabled }}{{ $_ := set $services $name $service }}{{ end }}
 {{- end }}
 

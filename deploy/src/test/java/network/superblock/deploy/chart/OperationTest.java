@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,18 +41,35 @@ class OperationTest {
 
   @ParameterizedTest
   @CsvSource({
-    "console, true",
-    "superblock-service, true",
-    "slot-service, false",
-    "xt-queue-service, false",
-    "block-store-service, false",
-    "sequencer-901, false"
+    "defaults.replicas=2, slot-service block-store-service sequencer-901",
+    "defaults.replicas=1, slot-service xt-queue-service block-store-service sequencer-901",
+    "services.xt-queue-service.replicas=1,"
+        + " slot-service xt-queue-service block-store-service sequencer-901",
+    "services.xt-queue-service.optimizingCompiler=false,"
+        + " slot-service xt-queue-service block-store-service sequencer-901",
+    "defaults.replicas=1 services.xt-queue-service.optimizingCompiler=true,"
+        + " slot-service block-store-service sequencer-901",
+    "defaults.optimizingCompiler=false,"
+        + " console superblock-service slot-service xt-queue-service block-store-service sequencer-901"
   })
-  void onlyTheServicesThatAnXtWaitsForRunWithoutTheOptimizingCompiler(
-      String service, boolean optimizing) {
-    var options = Chart.production().pod(service).at("/spec/containers/0/env/0/value").asString();
-    assertThat(options).contains("-XX:+UseG1GC");
-    assertThat(options.contains("-XX:TieredStopAtLevel=1")).as(options).isNotEqualTo(optimizing);
+  void onlyAServiceWhoseRestartWouldDelayXtsRunsWithoutTheOptimizingCompiler(
+      String values, String withoutIt) {
+    var chart = Chart.render(Chart.PRODUCTION, values.split(" "));
+    var services =
+        List.of(
+            "console",
+            "superblock-service",
+            "slot-service",
+            "xt-queue-service",
+            "block-store-service",
+            "sequencer-901");
+    Function<String, String> options =
+        service -> chart.pod(service).at("/spec/containers/0/env/0/value").asString();
+
+    assertThat(services).map(options).allMatch(it -> it.contains("-XX:+UseG1GC"));
+    assertThat(services)
+        .filteredOn(it -> options.apply(it).contains("-XX:TieredStopAtLevel=1"))
+        .containsExactly(withoutIt.split(" "));
   }
 
   @Test
