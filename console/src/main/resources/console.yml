@@ -15,14 +15,15 @@ spring:
       static-locations: classpath:/page/
   cloud.gateway.server.webflux:
     enabled: true
+    # A span and a timer for each forwarded request would take a tenth of the console's time.
+    observability.enabled: false
+    metrics.enabled: false
     httpclient:
       connect-timeout: 2000
       # Evict idle connections early: after a failover, each dead one fails a call.
       pool.max-idle-time: 5s
 # These meters would show each service's address, and get new series for each HTTP method that a caller invents.
-management.metrics.enable:
-  http.client.requests: false
-  spring.cloud.gateway: false
+management.metrics.enable.http.client.requests: false
 springdoc:
   swagger-ui:
     url: /api/v1/openapi.json

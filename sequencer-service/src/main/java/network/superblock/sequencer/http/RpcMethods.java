@@ -4,6 +4,7 @@ import static network.superblock.service.jsonrpc.JsonRpcMethods.parsed;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.rpc.Hex;
@@ -134,7 +135,11 @@ final class RpcMethods {
   /** Replaces the tags safe and finalized by numbers, since the client may not follow L1. */
   private Mono<ArrayNode> withoutSettledTags(Caller caller, ArrayNode given) {
     // Text replacement works because no other parameter looks like a tag.
-    var text = Mono.just(given.toString());
+    var original = given.toString();
+    if (SettledTags.NAMES.stream().noneMatch(original.toLowerCase(Locale.ROOT)::contains)) {
+      return Mono.just(given);
+    }
+    var text = Mono.just(original);
     for (var tag : SettledTags.NAMES) {
       text = text.flatMap(json -> resolve(caller, tag, json));
     }
