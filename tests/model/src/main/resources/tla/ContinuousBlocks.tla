@@ -321,7 +321,8 @@ Q8_Withhold(r) ==
 
 ReleaseIsNext(r) == IF released[r] = <<>> THEN FALSE ELSE Head(released[r])[1] = At(r)
 
-(* What was withheld is sent; the xT runs again on the new head.             *)
+(* What was withheld is sent. A small bundle runs again on the new head, and *)
+(* any other gets a vote against it, which P5_Abort covers.                  *)
 Q7_ReadReleased(r) ==
   /\ mode[r] # "down" /\ ReleaseIsNext(r)
   /\ released' = [released EXCEPT ![r] = Tail(@)]

@@ -134,7 +134,8 @@ Vote ==
 For == {r \in Rollups : vote[r].first > Len(plan)}
 Against == {r \in Rollups : vote[r].first \in DOMAIN plan}
 
-(* A change of state ends a vote 1, and the sequencer votes again.          *)
+(* A change of state ends a vote 1, and the sequencer votes again. That is  *)
+(* the rule for a small bundle; GiveUp is the rule for the others.          *)
 Change(r, count, isKnown) ==
   /\ changes < MaxChanges /\ changes' = changes + 1
   /\ top' = [top EXCEPT ![r] = count] /\ draft' = [draft EXCEPT ![r] = <<>>]
@@ -149,6 +150,12 @@ NewHead == \E r \in Rollups, count \in 0..1 : Change(r, count, TRUE)
 (* The same parent may get another time or other deposits.                  *)
 NewAttributes ==
   \E r \in Rollups : draft[r] = <<>> /\ Change(r, 1 - top[r], Fault # "a vote names only its parent")
+
+(* A bundle that has missed its block aborts, and no xT is blamed.          *)
+GiveUp ==
+  /\ Len(plan) > 1 /\ moved # {}
+  /\ plan' = <<>> /\ stale' = {} /\ vote' = NoVotes /\ isPrefix' = FALSE /\ moved' = {}
+  /\ UNCHANGED <<kind, status, top, draft, changes, errors, misjudged>>
 
 Commit ==
   LET batch == {plan[i].xt : i \in DOMAIN plan}
@@ -181,7 +188,9 @@ OfferPrefix ==
      /\ IF isPrefix' THEN UNCHANGED <<stale, moved>> ELSE stale' = {} /\ moved' = {}
      /\ UNCHANGED <<kind, top, draft, changes, errors, misjudged>>
 
-Next == PlanBatch \/ PlanThrottled \/ SoloSimulation \/ Vote \/ NewHead \/ NewAttributes \/ Commit \/ OfferPrefix
+Next ==
+  \/ PlanBatch \/ PlanThrottled \/ SoloSimulation \/ Vote \/ NewHead \/ NewAttributes
+  \/ GiveUp \/ Commit \/ OfferPrefix
 Spec == Init /\ [][Next]_vars
 
 (* A committed xT has the messages that its legs really exchange, and an    *)

@@ -3,6 +3,7 @@ package network.superblock.sequencer.domain;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.BLOCK_FULL;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.NODE_UNAVAILABLE;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.RECOVERING;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.TOO_SLOW;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,7 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.scp.SmallBundles;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerEvent;
 import network.superblock.sequencer.domain.api.SequencerEvent.NewHead;
@@ -155,7 +157,7 @@ final class SequencerTable {
       case When(BuildingLocked(Unvoted p), TrialRefused(_, var a)) ->
           blameClient(p, "it refuses an xT that has committed");
       case When(BuildingLocked(Unvoted p), TrialTimedOut e)
-          when e.time().isEarly(p.legs().startedAt()) ->
+          when e.time().isEarly(p.legs().startedAt()) || !mayWait(p) ->
           new BuildingLocked(voting.timedOut(p, e.trial(), e.begunAt(), e.time()));
       case When(BuildingLocked(Unvoted p), TrialTimedOut _) -> awaitNextBlock(p);
       case When(BuildingLocked(Unvoted p), TrialFailed(var why)) -> blameClient(p, why);
@@ -189,12 +191,12 @@ final class SequencerTable {
 
       // Q6: a block is due, or the head has moved
       case When(_, BlockDue(var block)) when blocks.next().awaits(block) -> build(block, now);
-      case When(BuildingLocked(Unvoted p), NewHead _) -> executeAgain(p);
+      case When(BuildingLocked(Unvoted p), NewHead _) -> missedBlock(p);
       case When(BuildingLocked(Voted p), NewHead _) -> new BuildingLocked(voting.withdraw(p, now));
 
       // Q7, Q8: the publisher confirms our vote withdrawal, so blocks may be sent again.
       case When(BuildingLocked(Withdrawn p), SlotRecordRead(VoteReleased r)) when releases(p, r) ->
-          executeAgain(p);
+          missedBlock(p);
 
       // The slot is sealed: the publisher asks the rollups to include its committed xTs
       case When(_, SlotRecordRead(RequestSeal r)) -> seal(r);
@@ -282,7 +284,13 @@ final class SequencerTable {
   private boolean mayFitNextBlock(Unvoted unvoted, TrialRefused refused) {
     return refused.response().refusal().cause() == BLOCK_FULL
         && refused.trial().top().size() > unvoted.legs().top().size()
-        && !blocks.next().isDueAfter(unvoted.legs().deadline());
+        && !blocks.next().isDueAfter(unvoted.legs().deadline())
+        && mayWait(unvoted);
+  }
+
+  /** Returns whether the bundle may run in a later block than the one that it was planned for. */
+  private static boolean mayWait(Taken taken) {
+    return SmallBundles.isSmall(taken.legs().bundle());
   }
 
   private SequencedMap<XtId, VoteRefusal> barred(Unvoted unvoted, Instant now) {
@@ -432,8 +440,16 @@ final class SequencerTable {
     return state;
   }
 
-  private static SequencerState executeAgain(Taken taken) {
-    return new BuildingLocked(new Unvoted(taken.legs().toExecuteAgain(), taken.number()));
+  /**
+   * Executes a small bundle again in the next block. Votes to abort any other, so that the queue
+   * can make a fresh plan for that block.
+   */
+  private SequencerState missedBlock(Taken taken) {
+    var unvoted = new Unvoted(taken.legs().toExecuteAgain(), taken.number());
+    return new BuildingLocked(
+        mayWait(taken)
+            ? unvoted
+            : voting.refuse(unvoted, new VoteRefusal(TOO_SLOW, ""), List.of()));
   }
 
   private SequencerState seal(RequestSeal seal) {

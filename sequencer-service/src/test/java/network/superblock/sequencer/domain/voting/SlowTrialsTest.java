@@ -24,7 +24,9 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.block.OpAttributes;
 import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.VoteRefusal;
@@ -83,7 +85,44 @@ class SlowTrialsTest {
   }
 
   @Test
-  void itGetsNoThirdBlockButIsNotBlamedForALateHead() {
+  void aLargeBundleThatCameLateIsRefusedWhenTheVotingTimeEnds() {
+    startSlow(500, LOW_GAS, HEAVY);
+    rollup.advance(Duration.ofMillis(300));
+
+    assertTooSlow();
+  }
+
+  @Test
+  void aLargeBundleThatCameAfterTheVotingTimeGetsNoTrialInTheNextBlock() {
+    rollup.advance(Duration.ofMillis(900));
+    rollup.start(Bundle.of(LOW_GAS, HEAVY));
+    rollup.blockDue();
+
+    assertTooSlow();
+  }
+
+  @Test
+  void onlyASmallBundleGetsAnotherVoteAfterARelease() {
+    var small = Bundle.of(LOW_GAS, xt(200_000));
+    assertThat(ballotAfterRelease(small)).isInstanceOf(Ballot.Commit.class);
+    assertThat(ballotAfterRelease(Bundle.of(LOW_GAS, HEAVY)))
+        .isEqualTo(new Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.TOO_SLOW, "")));
+  }
+
+  private static Ballot ballotAfterRelease(Bundle bundle) {
+    var rollup = TestRollup.inSync();
+    rollup.start(bundle);
+    rollup.blockDue();
+    var withdrawal = rollup.lastSent(VoteWithdrawn.class);
+    rollup.read(new VoteReleased(withdrawal.instance(), withdrawal.from(), withdrawal.number()));
+
+    var vote = rollup.lastSent(Vote.class);
+    assertThat(vote.number()).isEqualTo(withdrawal.number().next());
+    return vote.ballot();
+  }
+
+  @Test
+  void aSmallBundleGetsNoThirdBlockButIsNotBlamedForALateHead() {
     startSlow(500, HEAVY);
     rollup.blockDue();
     rollup.advance(Duration.ofMillis(500));
