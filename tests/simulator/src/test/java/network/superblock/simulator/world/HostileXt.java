@@ -50,7 +50,7 @@ record HostileXt(long gas, int millis, Set<Trait> traits) {
     UNFUNDED,
     /** Its tip is too low, so it waits in the queue. */
     UNDERPRICED,
-    /** It comes from {@code prepare} or the relayer, and so needs no solo simulation. */
+    /** A quote has found its messages. An xT without this trait skips the quote. */
     PREPARED,
     /** Its sender cancels it within two seconds. */
     CANCELLED,

@@ -2,11 +2,13 @@ package network.superblock.simulator.world;
 
 import static network.superblock.simulator.world.Attacker.Access.ADDRESSES;
 import static network.superblock.simulator.world.HostileXt.Trait.FAILS_IN_BLOCK;
+import static network.superblock.simulator.world.HostileXt.Trait.FAILS_IN_PLAN;
 import static network.superblock.simulator.world.HostileXt.Trait.GRIEFS;
 import static network.superblock.simulator.world.HostileXt.Trait.GRIEFS_QUIETLY;
 import static network.superblock.simulator.world.HostileXt.Trait.LONG_CONVERSATION;
 import static network.superblock.simulator.world.HostileXt.Trait.RESTLESS;
 import static network.superblock.simulator.world.HostileXt.Trait.SLOW_IN_BLOCK;
+import static network.superblock.simulator.world.HostileXt.Trait.SLOW_IN_PLAN;
 import static network.superblock.simulator.world.HostileXt.Trait.UNFUNDED;
 
 import java.util.List;
@@ -27,7 +29,11 @@ enum KnownAttack {
   /** The griefer gets its victims penalized, and with them the API key that they share. */
   QUIET_GRIEFER_WITH_REPUTATION,
   /** The node refuses each round, without naming an xT. */
-  UNFUNDED_SPONSORED;
+  UNFUNDED_SPONSORED,
+  /** They skip the quote, so that a plan is the first to find them failing. */
+  UNQUOTED_FAILURES,
+  /** They skip the quote, and fail in a plan only after they have computed for a while. */
+  SLOW_UNQUOTED_FAILURES;
 
   /** Returns the attack on a machine at half its capacity, against the users that it starved. */
   AttackScene on(Machine machine, long seed) {
@@ -52,6 +58,9 @@ enum KnownAttack {
       case FLOOD_OF_COMMITS -> from(4, 0, 1, 0.05, new HostileXt());
       case QUIET_GRIEFER_WITH_REPUTATION -> from(1, 1, 1, 1, new HostileXt(GRIEFS_QUIETLY));
       case UNFUNDED_SPONSORED -> from(4, 1, 48, 5, new HostileXt(UNFUNDED));
+      case UNQUOTED_FAILURES -> from(4, 0, 1, 0.05, new HostileXt(FAILS_IN_PLAN));
+      case SLOW_UNQUOTED_FAILURES ->
+          from(4, 0, 1, 0.2, new HostileXt(1_000_000, 300, SLOW_IN_PLAN, FAILS_IN_PLAN));
     };
   }
 

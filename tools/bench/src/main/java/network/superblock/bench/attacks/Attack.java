@@ -3,7 +3,10 @@ package network.superblock.bench.attacks;
 import java.time.Duration;
 import java.util.Locale;
 
-/** The ways in which an {@link Attacker} tries to waste the rollups' time. */
+/**
+ * The ways in which an {@link Attacker} tries to waste the rollups' time. Only orders are quoted,
+ * by the relayer.
+ */
 public enum Attack {
   SLOW_TRIAL("eight wallets with reputation are slow only in the trial", 8, 250, 5_000_000),
   UNSETTLED("eight wallets with reputation have messages that never converge", 8, 250, 2_000_000),
@@ -13,6 +16,7 @@ public enum Attack {
   MODEXP("five new wallets a second are slow only in the trial", 300, 200, 0),
   UNFUNDED("20 new keys a second without funds offer a tip of 2^50", 1_200, 50, 0),
   TWO_FACED("1,000 funded keys pass every plan and then fail", 1_000, 30, 0),
+  UNQUOTED("20 new wallets a second skip the quote, and use too much gas in the plan", 800, 50, 0),
   FIRST_ONLY("heavy xTs of one caller each commit only as the first of a block", 60, 50, 0),
   UNFUNDED_SPONSORED("48 wallets with reputation sponsor keys without ether", 48, 50, 1_000_000);
 

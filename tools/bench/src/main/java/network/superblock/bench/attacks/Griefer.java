@@ -102,6 +102,7 @@ final class Griefer {
           case MESSAGES ->
               new Legs(failing(InboxLimits.MAX_MESSAGES, 1_000_000), 1_500_000, LegBudget.GAS_USED);
           case UNFUNDED, TWO_FACED -> new Legs(failing(1, 0), SMALL_LEG, SMALL_LEG);
+          case UNQUOTED -> new Legs(failing(1, LegBudget.GAS_USED), SMALL_LEG, MAX_GAS);
           case POOL -> new Legs(selling(), SMALL_LEG, 400_000);
           case FIRST_ONLY ->
               new Legs(
