@@ -22,8 +22,8 @@
  *
  * <p>One replica holds an advisory lock in Postgres, and runs {@code QueueLeader}. Its {@code
  * OfferScheduler} keeps the best xTs in an {@code XtWindow}, and schedules the attempts of each
- * group of rollups. {@code AttemptOrder} picks the next {@code RollupGroup}, {@code GasRate} sizes
- * the batch, and a {@code TokenBucket} throttles xTs that waste the rollups' time.
+ * group of rollups. {@code AttemptOrder} picks the next {@code RollupGroup}, {@code BundleSizer}
+ * sizes the batch, and a {@code TokenBucket} throttles xTs that waste the rollups' time.
  *
  * <p>{@code OfferWriter} connects the scheduler to Postgres and Kafka. {@code PlanningTaskRunner}
  * runs its tasks: request a rollup's next block, plan a batch with a {@code BundlePlanner}, or

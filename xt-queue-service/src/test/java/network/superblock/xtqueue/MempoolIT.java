@@ -48,10 +48,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * The queue admits as a mempool does, and runs solo simulations for the xTs of signers without
- * reputation.
- */
+/** The queue admits as a mempool does, and offers no xT that fails its simulation. */
 @Timeout(240)
 @Tag("acceptance")
 class MempoolIT {
@@ -285,7 +282,7 @@ class MempoolIT {
     assertThat(scene.reputationOf(wallet)).isZero();
 
     publisher.commitAll(xts.subList(1, 4));
-    assertThat(b.singleRounds()).as("only the first one is screened").isOne();
+    assertThat(b.singleRounds()).as("none is simulated alone").isZero();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package network.superblock.xtqueue;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
@@ -7,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -23,10 +25,13 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.BundleRound.SignedLeg;
+import network.superblock.protocol.planning.Payees;
+import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
@@ -83,7 +88,8 @@ class PlanningIT {
 
     assertThat(publisher.bundlesOf(xt).getFirst().messages())
         .containsExactly(List.of(request, response));
-    assertThat(a.rounds()).as("the screening has seeded the plan").hasSize(1);
+    assertThat(a.rounds()).hasSize(2);
+    assertThat(a.singleRounds()).as("the plan is its first simulation").isZero();
   }
 
   @Test
@@ -131,6 +137,24 @@ class PlanningIT {
 
     assertThat(timeline(scene.client, bad.id())).isEqualTo("QUEUED ABORTED");
     assertThat(publisher.offersOf(bad.id())).isEmpty();
+  }
+
+  @Test
+  void anXtWithoutAQuoteOrReputationCannotLoseAPayment() {
+    var receiver = Address.fromHex("cc".repeat(20));
+    var payees = new Payees(List.of(new Payees.Payee(receiver, Payees.Kind.MULTICALL)), List.of());
+    var call = new SimulatedLeg.CallResult(50_000, true, Bytes.EMPTY, List.of(), false);
+    var paying = new SimulatedLeg(PASSES, List.of(call), false, LogsDigest.of(List.of()), payees);
+    b.plans(round -> Optional.of(Collections.nCopies(round.legs().size(), paying)));
+    b.measures(_ -> paying);
+
+    var xt = scene.submitted(8_024);
+    scene.awaitAbort(xt);
+
+    assertThat(b.rounds()).as("a plan has run it").isNotEmpty();
+    assertThat(publisher.offersOf(xt)).isEmpty();
+    assertThat(requireNonNull(scene.client.xts().get(xt).reason()).detail())
+        .contains(receiver.toString(), "Multicall3");
   }
 
   @Test

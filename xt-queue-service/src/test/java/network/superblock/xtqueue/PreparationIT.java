@@ -152,7 +152,7 @@ class PreparationIT {
   void anXtThatIsSignedAsItWasPreparedIsNotSimulatedSoloAgain() {
     var newcomer = new Wallet(713);
     var own = callOf(newcomer, null);
-    var calls = request(List.of(own), own);
+    var calls = request(List.of(own, own), own);
     var signer = new XtSigner(TestNetwork.MAILBOX, List.of(newcomer.key()), scene.network.clock());
     var xt = signer.allowingUnsafeAlone().sign(calls, prepare(calls));
     var rounds = onA.singleRounds();

@@ -38,7 +38,7 @@ class AbortedXtIT {
 
   AbortedXtIT(TestDevnet network) {
     this.network = network;
-    // Each of these users has had a commit, so its xT joins a batch before it is simulated solo.
+    // Unlike user 5, these users have reputation.
     IntStream.rangeClosed(6, 9)
         .mapToObj(user -> network.send(Demo.PINGPONG, Accounts.user(user)))
         .toList()

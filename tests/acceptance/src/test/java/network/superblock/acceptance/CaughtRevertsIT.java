@@ -8,7 +8,6 @@ import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,9 +85,7 @@ class CaughtRevertsIT {
   }
 
   @Test
-  void anXtThatLacksTheViewIsRefusedEvenIfReputationLetsItSkipTheSoloSimulation()
-      throws SQLException {
-    Reputations.grant(network, List.of(OWNER.address()));
+  void anXtThatSkipsTheQuoteAndLacksTheViewIsRefused() {
     var xt = network.submitUnprepared(OWNER, Multicall3.ADDRESS, readAndPost(byView));
 
     var reason = requireNonNull(network.waitFor(xt, StatusName.ABORTED).reason());

@@ -121,7 +121,7 @@ class PlanningNodeIT {
   }
 
   @Test
-  void aRingOfThreeRollupsCommitsWithAndWithoutASoloSimulation() {
+  void aRingOfThreeRollupsCommitsWithAndWithoutReputation() {
     var user = Accounts.user(4);
     var ring = List.of(A, B, C);
     var labels = List.of(Bytes.fromHex("01"));

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigInteger;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.api.order.SignedOrder;
@@ -82,8 +81,7 @@ class ReceiversIT {
   }
 
   @Test
-  void anXtThatGoesStraightIntoABundleIsRefusedToo() throws SQLException {
-    Reputations.grant(network, List.of(OWNER.address()));
+  void anXtThatSkipsTheQuoteIsRefusedToo() {
     var xt = network.submitUnprepared(OWNER, token.on(A), TokenPair.transferTo(B, safe, 1));
 
     assertLost(requireNonNull(network.waitFor(xt, StatusName.ABORTED).reason()), safe, ONLY_ON_A);

@@ -42,9 +42,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.web3j.crypto.ContractUtils;
 
 /**
- * Sends PingPongs whose messages are hard to plan. Each kind has a new wallet. Its first xT is
- * simulated solo. Then it earns reputation, so that two more with consecutive nonces go straight
- * into a batch.
+ * Sends PingPongs whose messages are hard to plan. Each kind has a new wallet. After its first xT
+ * it earns reputation, so that two more with consecutive nonces can share a batch.
  */
 final class UnusualLegs {
 

@@ -77,7 +77,7 @@ final class Arrivals {
    * Schedules the arrivals, which are spread evenly over the kinds of user and the groups.
    *
    * @param groups the sets of rollups on which the users swap
-   * @param prepares whether the users prepare their xTs, and so need no solo simulation
+   * @param prepares whether each xT has a quote of its own, which finds its messages
    */
   Arrivals(
       Machine machine,

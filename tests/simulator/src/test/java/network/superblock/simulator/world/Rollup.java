@@ -7,6 +7,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.LegPolicy;
+import network.superblock.sequencer.domain.opstack.OpBlocks;
 import network.superblock.sequencer.domain.standalone.BlockClock;
 import network.superblock.sequencer.domain.voting.VotingTime;
 import network.superblock.simulator.clock.Service;
@@ -44,6 +45,7 @@ record Rollup(
         node.map(OpNode::attributes)
             .orElseGet(() -> blockClock.after(head.ref(), head.timestamp(), now));
     var dueIn = Duration.between(now, next.timestamp());
+    var lead = node.isPresent() ? OpBlocks.LEAD : Duration.ZERO;
     return new AnnouncedBlock(
         next.parent(),
         next.timestamp().getEpochSecond(),
@@ -55,7 +57,7 @@ record Rollup(
         ExecutionClient.COORDINATOR,
         LegPolicy.DEFAULT,
         notNegative(dueIn),
-        notNegative(dueIn.minus(VotingTime.MARGIN)));
+        notNegative(dueIn.minus(lead).minus(VotingTime.MARGIN)));
   }
 
   private static Duration notNegative(Duration time) {

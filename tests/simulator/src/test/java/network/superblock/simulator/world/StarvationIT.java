@@ -63,7 +63,7 @@ class StarvationIT {
     assertWithstandsARush(Machine.SLOW_CLIENTS, 1);
   }
 
-  /** With this seed, a gas rate that grows too fast makes every second or third attempt late. */
+  /** With this seed, a budget that grows too fast makes every second or third attempt late. */
   @Test
   void aRushKeepsTheRateOfLongBlocks() {
     assertWithstandsARush(Machine.LONG_BLOCKS, 5);

@@ -7,22 +7,29 @@ import network.superblock.protocol.SlotSchedule;
 /**
  * One attempt to commit a bundle, from the start of planning to the decision.
  *
- * @param time the time from the attempt's start to the rollups' voting deadline
+ * @param votesUntil when the earliest of the rollups stops voting for its block
  * @param dueAt when the earliest of the rollups' blocks is due
- * @param isFull whether the gas allowance excluded an xT
+ * @param isFull whether the gas budget excluded an xT
+ * @param sealWait how long the offer waited for the blocks with the previous slot's xTs
  */
-record Attempt(Instant beganAt, Duration time, Instant dueAt, long draftGas, boolean isFull) {
+record Attempt(
+    Instant beganAt,
+    Instant votesUntil,
+    Instant dueAt,
+    long draftGas,
+    boolean isFull,
+    Duration sealWait) {
 
   /** How long the queue waits for voting on an offered bundle to start: one vote timeout. */
   static final Duration TIMEOUT = Duration.ofSeconds(SlotSchedule.DEFAULT_SCP_SECONDS);
 
   /** Returns placeholder timings for a bundle that a previous queue leader offered. */
   static Attempt inherited(Instant now) {
-    return new Attempt(now, TIMEOUT, now, 0, false);
+    return new Attempt(now, now, now, 0, false, Duration.ZERO);
   }
 
-  Instant votesUntil() {
-    return beganAt.plus(time);
+  Attempt withSealWait(Duration wait) {
+    return new Attempt(beganAt, votesUntil, dueAt, draftGas, isFull, wait);
   }
 
   /**

@@ -123,7 +123,7 @@ final class AttemptOrder {
   private Map<RollupGroup, List<PendingXt>> readyByGroup(Instant now) {
     for (var xt : window.byRank()) {
       xt.setPenaltyLevel(group(xt.chains).penalties.levelOf(xt, now));
-      if (!work.waitsFor(xt.notBefore, now) && xt.isReady(now) && xt.predecessors.isEmpty()) {
+      if (!work.waitsFor(xt.notBefore(), now) && xt.isReady(now) && xt.predecessors.isEmpty()) {
         group(xt.chains).recordDemand(xt, now);
       }
     }

@@ -2,7 +2,6 @@ package network.superblock.xtqueue.domain.scheduler;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
-import static java.util.stream.Collectors.toSet;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,10 +29,10 @@ record Batch(List<PendingXt> xts, boolean isFull) {
    * before it, so the bundle has the order of the lanes.
    *
    * @param ready the xTs to choose from, by rank
-   * @param allowance the maximum sum of gas limits
+   * @param budget the maximum sum of gas limits
    */
-  static Batch of(List<PendingXt> ready, Penalties penalties, long allowance, Instant now) {
-    var lanes = ready.stream().collect(groupingBy(xt -> xt.lane, TreeMap::new, toList()));
+  static Batch of(List<PendingXt> ready, Penalties penalties, long budget, Instant now) {
+    var lanes = ready.stream().collect(groupingBy(PendingXt::lane, TreeMap::new, toList()));
     var chosen = new LinkedHashSet<PendingXt>();
     var isFull = false;
     while (!lanes.isEmpty()) {
@@ -43,25 +42,24 @@ record Batch(List<PendingXt> xts, boolean isFull) {
       line.sort(
           Comparator.comparing(xt -> !xt.predecessors.isEmpty() || penalties.isOftenLate(xt, now)));
       var later = lanes.values().stream().mapToLong(Batch::gasOf).sum();
-      isFull |=
-          take(line, allowance - Math.min((allowance - gasOf(chosen)) / PARTS, later), chosen);
+      isFull |= take(line, budget - Math.min((budget - gasOf(chosen)) / PARTS, later), chosen);
     }
     var order =
-        Comparator.<PendingXt>comparingInt(xt -> xt.lane)
-            .thenComparingInt(xt -> xt.penaltyLevel)
+        Comparator.comparingInt(PendingXt::lane)
+            .thenComparingInt(PendingXt::penaltyLevel)
             .thenComparingLong(
                 xt -> xt.predecessors.isEmpty() ? penalties.timesAhead(xt) : Long.MAX_VALUE);
     return new Batch(chosen.stream().sorted(order).toList(), isFull);
   }
 
   /** Adds one xT of a lane, and further ones while they fit. Returns whether one did not fit. */
-  private static boolean take(List<PendingXt> lane, long allowance, Set<PendingXt> chosen) {
+  private static boolean take(List<PendingXt> lane, long budget, Set<PendingXt> chosen) {
     var before = chosen.size();
     for (var xt : lane) {
       if (!chosen.containsAll(xt.predecessors)) {
         continue;
       }
-      var fits = chosen.size() == before || gasOf(chosen) + xt.gas <= allowance;
+      var fits = chosen.size() == before || gasOf(chosen) + xt.gas <= budget;
       if (!fits || chosen.size() == Bundle.MAX_SIZE) {
         return true;
       }
@@ -75,14 +73,6 @@ record Batch(List<PendingXt> xts, boolean isFull) {
   }
 
   List<BundlePlanner.Candidate> candidates() {
-    return xts.stream()
-        .map(xt ->
-            new BundlePlanner.Candidate(
-                xt.id,
-                xt.request(),
-                xt.predecessors.stream().map(before -> before.id).collect(toSet()),
-                xt.seeds,
-                xt.soloState == PendingXt.SoloState.PASSED))
-        .toList();
+    return xts.stream().map(PendingXt::candidate).toList();
   }
 }

@@ -2,6 +2,7 @@ package network.superblock.xtqueue.domain.scheduler;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -115,7 +116,7 @@ public final class OfferScheduler {
    */
   private record Planned(Attempt attempt, Bundle bundle) implements Stage {}
 
-  private record Offered(Attempt attempt, Bundle bundle) implements Stage {}
+  private record Offered(Attempt attempt, Bundle bundle, Instant at) implements Stage {}
 
   private record Running(Attempt attempt, SlotRecord.StartSc instance) implements Stage {}
 
@@ -145,7 +146,7 @@ public final class OfferScheduler {
       if (record instanceof SlotRecord.Opens opens) {
         opened(opens.opening());
       } else if (record instanceof SlotRecord.StartSc start) {
-        started(start, now);
+        started(start, records, now);
       } else if (record instanceof SlotRecord.Decided end) {
         decided(end, now);
       }
@@ -155,24 +156,37 @@ public final class OfferScheduler {
 
   private void opened(SlotOpening opening) {
     slot = new OpenSlot(opening.slot(), new TreeSet<>(opening.heads().keySet()));
-    window.byRank().forEach(xt -> xt.mayStart = false);
+    window.byRank().forEach(PendingXt::offerEnded);
     attempts.values().removeIf(stage -> stage instanceof Running);
     // A bundle that was offered to the publisher but did not start before its slot ended is offered
     // again in the new slot. Its timeout keeps running.
     attempts.replaceAll((_, stage) ->
-        stage instanceof Offered(var attempt, var bundle) ? new Planned(attempt, bundle) : stage);
+        stage instanceof Offered(var attempt, var bundle, _)
+            ? new Planned(attempt, bundle)
+            : stage);
   }
 
   /**
    * Records that voting on a bundle has started, and voids all other offers for its rollups. A
    * previous queue leader may have offered that bundle.
    */
-  private void started(SlotRecord.StartSc instance, Instant now) {
+  private void started(SlotRecord.StartSc instance, List<SlotRecord> batch, Instant now) {
     var chains = instance.bundle().chains();
     slot = new OpenSlot(slot.slot(), slot.chains(), instance.instance().sequence().next());
-    window.byRank().forEach(xt -> xt.mayStart &= Collections.disjoint(xt.chains, chains));
-    var attempt =
-        attempts.get(chains) instanceof Offered own ? own.attempt() : Attempt.inherited(now);
+    window.byRank().stream()
+        .filter(xt -> !Collections.disjoint(xt.chains, chains))
+        .forEach(PendingXt::offerEnded);
+    var attempt = Attempt.inherited(now);
+    if (attempts.get(chains) instanceof Offered own) {
+      attempt = own.attempt();
+      // If the decision comes with the start, the queue lags and cannot tell when the vote began.
+      if (batch.stream()
+          .noneMatch(it ->
+              it instanceof SlotRecord.Decided end && end.instance().equals(instance.instance()))) {
+        var took = Duration.between(own.at(), now);
+        attempt = attempt.withSealWait(order.group(chains).sizer.started(slot.slot(), took));
+      }
+    }
     attempts.keySet().removeIf(other -> !Collections.disjoint(other, chains));
     attempts.put(chains, new Running(attempt, instance));
   }
@@ -214,7 +228,7 @@ public final class OfferScheduler {
 
   /** Handles a failed Kafka write, after which earlier offers and cancellations may be lost. */
   public void writeFailed() {
-    window.byRank().forEach(xt -> xt.isCancellationSent = false);
+    window.byRank().stream().filter(PendingXt::mayStart).forEach(PendingXt::offered);
     attempts.values().removeIf(stage -> stage instanceof Offered);
   }
 
@@ -280,8 +294,7 @@ public final class OfferScheduler {
     }
     var messages = new ArrayList<ProtocolMessage>();
     for (var xt : window.byRank()) {
-      if (xt.mayStart && !xt.isCancellationSent && (xt.isCancelled || traffic != XtTraffic.OPEN)) {
-        xt.isCancellationSent = true;
+      if ((xt.isCancelled() || traffic != XtTraffic.OPEN) && xt.cancelOffer()) {
         messages.add(new XtCancellation(slot.slot(), xt.id));
         if (attempts.get(xt.chains) instanceof Offered it && it.bundle().ids().contains(xt.id)) {
           abandon(xt.chains, List.of(xt), now);
@@ -325,9 +338,9 @@ public final class OfferScheduler {
         && !work.waitsFor(attempt.beganAt().plus(order.group(chains).blockTime()), now)) {
       // Planning the bundle timed out. Simulate each xT alone to find its mailbox messages in
       // advance, or the next bundle would time out too.
-      plan.xts().forEach(PendingXt::requireSoloSimulation);
+      plan.xts().forEach(xt -> xt.requireSoloSimulation(now));
       end(chains, new AttemptOutcome.Late(Set.of()), plan.xts(), now);
-    } else if (attempts.get(chains) instanceof Offered(var attempt, _)
+    } else if (attempts.get(chains) instanceof Offered(var attempt, _, _)
         && !work.waitsFor(attempt.beganAt().plus(Attempt.TIMEOUT), now)) {
       end(chains, new AttemptOutcome.Unavailable(Set.of()), List.of(), now);
     }
@@ -338,7 +351,7 @@ public final class OfferScheduler {
    * penalized. Other causes, such as a network-wide halt of xTs, penalize nobody.
    */
   private void abandon(SortedSet<ChainId> chains, List<PendingXt> gone, Instant now) {
-    var offender = gone.stream().filter(xt -> xt.isCancelled).findFirst();
+    var offender = gone.stream().filter(PendingXt::isCancelled).findFirst();
     var blamed = offender.<AttemptOutcome>map(xt -> new AttemptOutcome.Blamed(xt, Set.of()));
     end(chains, blamed.orElse(new AttemptOutcome.Interrupted()), gone, now);
   }
@@ -356,12 +369,8 @@ public final class OfferScheduler {
       abandon(chains, gone, now);
       return Optional.empty();
     }
-    for (var xt : xts) {
-      xt.mayStart = true;
-      xt.isCancellationSent = false;
-    }
-
-    attempts.put(chains, new Offered(attempt, bundle));
+    xts.forEach(PendingXt::offered);
+    attempts.put(chains, new Offered(attempt, bundle, now));
     return Optional.of(new XtOffer(new InstanceId(slot.slot(), slot.next()), bundle));
   }
 }

@@ -67,7 +67,7 @@ final class Penalties {
    * have made it fail.
    */
   void add(PendingXt xt, List<PendingXt> ahead, Instant now) {
-    var callers = ahead.stream().filter(it -> it.lane == xt.lane).map(it -> it.stored.caller());
+    var callers = ahead.stream().filter(it -> it.lane() == xt.lane()).map(it -> it.stored.caller());
     xt.penalize(now);
     recent.add(
         new Penalty(
@@ -83,7 +83,7 @@ final class Penalties {
    */
   int levelOf(PendingXt xt, Instant now) {
     recent.removeIf(penalty -> penalty.until().isBefore(now));
-    var isOffender = xt.penalties > 0;
+    var isOffender = xt.penalties() > 0;
     var callers = new HashSet<CallerName>();
     for (var penalty : recent) {
       isOffender |= !Collections.disjoint(penalty.owners(), xt.owners);

@@ -1,5 +1,7 @@
 package network.superblock.xtqueue.domain.scheduler;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -33,12 +35,29 @@ final class PendingXt {
   /** The most signers tracked per xT, which bounds the work for an xT with very many. */
   private static final int SIGNERS_ORDERED = 8;
 
-  enum SoloState {
-    NOT_NEEDED,
-    NEEDED,
+  /** What the store says about the xT. A cancellation is final. */
+  private enum Status {
+    QUEUED,
     RUNNING,
-    PASSED
+    CANCELLED
   }
+
+  /** Whether an offered bundle with this xT may still start, so the queue must not abort it. */
+  private enum OfferState {
+    NONE,
+    MAY_START,
+    /** The bundle may start until the leader has read the cancellation. */
+    CANCELLATION_SENT
+  }
+
+  /**
+   * The xT's priority, which each run of the scheduler derives from the group's penalties.
+   *
+   * @param penaltyLevel how severely the xT is throttled; 0 means not at all
+   * @param lane the xT's section of a bundle, from 0 to 3. The xTs with an API key come before
+   *     those without, and within each half the low-priority xTs come last
+   */
+  private record Priority(int penaltyLevel, int lane) {}
 
   final XtId id;
   final SortedSet<ChainId> chains;
@@ -49,47 +68,24 @@ final class PendingXt {
   final long gas;
 
   OfferScheduler.WindowXt stored;
-  boolean isQueued;
-  boolean isCancelled;
-
-  /** Whether an offered bundle with this xT may still start, so the queue must not abort it. */
-  boolean mayStart;
-
-  boolean isCancellationSent;
 
   /** The scheduler's other xTs that hold earlier nonces of this xT's signers. */
   List<PendingXt> predecessors = List.of();
 
-  SoloState soloState;
-  List<MailboxMessage> seeds = List.of();
-  Instant notBefore = Instant.MIN;
+  private Status status = Status.QUEUED;
+  private OfferState offer = OfferState.NONE;
+  private SoloState solo;
+  private Priority priority = new Priority(0, 0);
 
-  /**
-   * Per rollup, the block with the latest xT that committed before this xT was simulated alone.
-   * This xT may depend on that one, so only a failed simulation in a later block may abort it.
-   */
-  final Map<ChainId, BlockNumber> conclusiveAfter = new HashMap<>();
+  /** The messages of the xT's last simulation, which are the first guess of its next plan. */
+  private List<MailboxMessage> seeds = List.of();
 
-  Instant soloSimulationAt;
+  private Instant notBefore = Instant.MIN;
 
   /** How often the xT has been deferred for a retry. */
-  int retries;
+  private int retries;
 
-  /**
-   * Whether a node rejected the xT's last plan at this xT, which may also mean too large a plan.
-   */
-  boolean wasRefused;
-
-  int penalties;
-
-  /** How severely the xT is throttled because of earlier failed bundles; 0 means not at all. */
-  int penaltyLevel;
-
-  /**
-   * The xT's section of a bundle, from 0 to 3. The xTs with an API key come before those without,
-   * and within each half the low-priority xTs come last.
-   */
-  int lane;
+  private int penalties;
 
   boolean isPaused;
 
@@ -106,7 +102,6 @@ final class PendingXt {
     var xt = stored.request();
     var signers = stored.signers().stream().limit(SIGNERS_ORDERED).toList();
     this.stored = stored;
-    this.soloSimulationAt = now;
     this.waitingSince = now;
     this.owners = stored.owners().stream().limit(SIGNERS_ORDERED).toList();
     this.id = xt.id();
@@ -114,15 +109,55 @@ final class PendingXt {
     this.accounts =
         chains.stream().flatMap(it -> signers.stream().map(by -> new Account(it, by))).toList();
     this.gas = LegBudget.gasLimitOf(xt);
-    this.soloState = stored.covered() ? SoloState.NOT_NEEDED : SoloState.NEEDED;
+    // A plan would reject such a leg anyway, because its `approve` call may hide a read.
+    var needsTrace = xt.transactions().stream().anyMatch(leg -> leg.transactions().size() > 1);
+    this.solo = needsTrace ? new SoloState.Due(now) : new SoloState.NotNeeded();
   }
 
   XtRequest request() {
     return stored.request();
   }
 
+  /** Records whether the store lists the xT as queued, or as part of a running instance. */
+  void setQueued(boolean isQueued) {
+    if (!isCancelled()) {
+      status = isQueued ? Status.QUEUED : Status.RUNNING;
+    }
+  }
+
+  void cancel() {
+    status = Status.CANCELLED;
+  }
+
+  boolean isCancelled() {
+    return status == Status.CANCELLED;
+  }
+
   boolean isWaiting(Instant now) {
-    return isQueued && !isCancelled && now.isBefore(stored.expiresAt());
+    return status == Status.QUEUED && now.isBefore(stored.expiresAt());
+  }
+
+  /** Records that the leader may have an offer with this xT, and no cancellation of it. */
+  void offered() {
+    offer = OfferState.MAY_START;
+  }
+
+  /** Records that no offer with this xT can start any more. */
+  void offerEnded() {
+    offer = OfferState.NONE;
+  }
+
+  boolean mayStart() {
+    return offer != OfferState.NONE;
+  }
+
+  /** Returns whether an offer with this xT needs a cancellation, and counts that one as sent. */
+  boolean cancelOffer() {
+    if (offer != OfferState.MAY_START) {
+      return false;
+    }
+    offer = OfferState.CANCELLATION_SENT;
+    return true;
   }
 
   /**
@@ -132,7 +167,38 @@ final class PendingXt {
   boolean isReady(Instant now) {
     return isWaiting(now)
         && !now.isBefore(notBefore)
-        && (soloState == SoloState.NOT_NEEDED || soloState == SoloState.PASSED);
+        && (solo instanceof SoloState.NotNeeded || solo instanceof SoloState.Passed);
+  }
+
+  Instant notBefore() {
+    return notBefore;
+  }
+
+  int retries() {
+    return retries;
+  }
+
+  int penalties() {
+    return penalties;
+  }
+
+  int penaltyLevel() {
+    return priority.penaltyLevel();
+  }
+
+  int lane() {
+    return priority.lane();
+  }
+
+  SoloState solo() {
+    return solo;
+  }
+
+  /** Returns the xT as the input of a bundle's planner. */
+  BundlePlanner.Candidate candidate() {
+    var after = predecessors.stream().map(before -> before.id).collect(toSet());
+    return new BundlePlanner.Candidate(
+        id, request(), after, seeds, solo instanceof SoloState.Passed);
   }
 
   /** Returns whether each leg, with its predicted messages, meets its rollup's limits and fees. */
@@ -145,11 +211,6 @@ final class PendingXt {
               .block()
               .admits(chains.size() - 1, inbox, request().transactionsOn(on.getKey()));
         });
-  }
-
-  /** Returns whether the xT may be aborted if it fails when simulated alone in this block. */
-  boolean isConclusiveIn(ChainId chain, BlockNumber block) {
-    return block.compareTo(conclusiveAfter.getOrDefault(chain, block)) > 0;
   }
 
   /** Returns whether the xT may join a bundle now, and records since when it could. */
@@ -165,18 +226,18 @@ final class PendingXt {
 
   /** Returns whether the xT is being planned or voted on, or waits only for busy rollups. */
   boolean isInBacklog(Instant now) {
-    var isRunning = !isQueued && !isCancelled;
+    var isRunning = status == Status.RUNNING;
     return (isRunning || isReady(now)) && !isPaused && retries == 0 && predecessors.isEmpty();
   }
 
   /** Returns whether the xT is low-priority: it lacks reputation or is throttled. */
   boolean isLowPriority() {
-    return !stored.covered() || penaltyLevel > 0;
+    return !stored.covered() || penaltyLevel() > 0;
   }
 
   /** Returns whether the xT has a penalty, or is throttled because of another xT's penalty. */
   boolean isSuspect() {
-    return penalties > 0 || penaltyLevel > 0;
+    return penalties > 0 || penaltyLevel() > 0;
   }
 
   Tier tier() {
@@ -204,9 +265,10 @@ final class PendingXt {
    * earlier nonces, which must run first.
    */
   void setPenaltyLevel(int own) {
-    penaltyLevel = predecessors.stream().mapToInt(it -> it.penaltyLevel).reduce(own, Math::max);
-    var ownLane = (isAnonymous() ? 2 : 0) + (isLowPriority() ? 1 : 0);
-    lane = predecessors.stream().mapToInt(it -> it.lane).reduce(ownLane, Math::max);
+    var level = predecessors.stream().mapToInt(PendingXt::penaltyLevel).reduce(own, Math::max);
+    var ownLane = (isAnonymous() ? 2 : 0) + (!stored.covered() || level > 0 ? 1 : 0);
+    var lane = predecessors.stream().mapToInt(PendingXt::lane).reduce(ownLane, Math::max);
+    priority = new Priority(level, lane);
   }
 
   /** Orders xTs round-robin by caller, preserving the order of each caller's xTs. */
@@ -230,19 +292,24 @@ final class PendingXt {
 
   /** Records that the xT succeeded when simulated alone, and the mailbox messages it sent. */
   void passed(List<MailboxMessage> messages) {
-    soloState = SoloState.PASSED;
+    solo = new SoloState.Passed();
     seeds = messages;
-    conclusiveAfter.clear();
+  }
+
+  /** Records the messages that the xT last wrote in a bundle's plan. */
+  void planned(List<MailboxMessage> messages) {
+    seeds = messages;
   }
 
   /**
    * Schedules an xT that failed in a bundle to be simulated alone. Returns true if it succeeds
    * alone but keeps failing in bundles.
+   *
+   * @param wasRefused whether a node rejected the plan at this xT
    */
-  boolean failedInPlan(Instant nextBlockAt, Instant now) {
-    var worksAlone = soloState == SoloState.PASSED;
-    soloState = SoloState.NEEDED;
-    soloSimulationAt = now;
+  boolean failedInPlan(boolean wasRefused, Instant nextBlockAt, Instant now) {
+    var worksAlone = solo instanceof SoloState.Passed;
+    solo = new SoloState.Due(now, Map.of(), wasRefused);
     if (worksAlone) {
       // This xT succeeds alone, so other xTs made it fail. Retry it only after the next block,
       // because until then they would run before it again.
@@ -252,18 +319,35 @@ final class PendingXt {
     return worksAlone && retries > FREE_RETRIES;
   }
 
+  /** Has the xT simulated alone to find its mailbox messages, unless that was already done. */
+  void requireSoloSimulation(Instant now) {
+    if (solo instanceof SoloState.NotNeeded) {
+      solo = new SoloState.Due(now);
+    }
+  }
+
+  /**
+   * Starts the solo simulation that is due.
+   *
+   * @param lastCommitted per rollup, the block with the latest committed xT
+   */
+  void startSoloSimulation(
+      SoloState.Due due, Map<ChainId, BlockNumber> lastCommitted, Instant now) {
+    var conclusiveAfter = due.conclusiveAfter().isEmpty() ? lastCommitted : due.conclusiveAfter();
+    solo = new SoloState.Running(now, conclusiveAfter, due.wasRefused());
+  }
+
   /**
    * Schedules another simulation of the xT alone, with exponential backoff and not before {@code
    * earliest}. An xT whose simulations stay inconclusive gets about 15 in an hour.
+   *
+   * @param wasRefused whether a rejected plan has yet to be held against the xT
    */
-  void deferSoloSimulation(Instant earliest, Instant now) {
-    soloState = SoloState.NEEDED;
-    soloSimulationAt = Collections.max(List.of(earliest, nextBackoff(now)));
-  }
-
-  /** Has the xT simulated alone to find its mailbox messages, unless that was already done. */
-  void requireSoloSimulation() {
-    soloState = soloState == SoloState.NOT_NEEDED ? SoloState.NEEDED : soloState;
+  void deferSoloSimulation(boolean wasRefused, Instant earliest, Instant now) {
+    var at = Collections.max(List.of(earliest, nextBackoff(now)));
+    solo =
+        new SoloState.Due(
+            at, solo instanceof SoloState.Running it ? it.conclusiveAfter() : Map.of(), wasRefused);
   }
 
   /** Penalizes the xT and excludes it from bundles, with exponential backoff. */

@@ -43,13 +43,8 @@ final class PlannedRollup {
   private boolean hasFailed;
   private long blockSeconds = 1;
 
-  // The parent of the last announced block, and that block's due time when it was first announced.
-  private Hash32 announcedParent = Hash32.ZERO;
-  private Instant firstDueAt = Instant.EPOCH;
-
   // The block for which an xT last committed. The draft lists the xTs committed for that block.
   private CandidateRef drafted = new CandidateRef(new BlockNumber(0), Hash32.ZERO, Hash32.ZERO);
-  private Duration draftDelay = Duration.ZERO;
   private Slot draftedIn = new Slot(0);
   private final List<SignedLeg> draft = new ArrayList<>();
 
@@ -88,14 +83,9 @@ final class PlannedRollup {
 
   void announced(AnnouncedBlock block, Instant respondedAt, Instant now) {
     var dueAt = respondedAt.plus(block.dueIn());
-    if (!block.parent().hash().equals(announcedParent)) {
-      announcedParent = block.parent().hash();
-      firstDueAt = dueAt;
-    }
     next =
         Optional.of(new NextBlock(block, requestedAt, respondedAt.plus(block.votesFor()), dueAt));
     nextRequestAt = Collections.max(List.of(dueAt, now.plus(POLL)));
-    draftDelay = isDrafted(block) ? Duration.between(firstDueAt, dueAt) : draftDelay;
     var seconds = Math.ceilDiv(block.votesFor().toMillis(), 1000);
     blockSeconds = Math.clamp(seconds, blockSeconds, Attempt.TIMEOUT.toSeconds());
     isRequestPending = false;
@@ -131,7 +121,6 @@ final class PlannedRollup {
   void committed(Bundle bundle, Slot slot, CandidateRef candidate) {
     if (!candidate.parentHash().equals(drafted.parentHash())) {
       draft.clear();
-      draftDelay = Duration.ZERO;
     }
     drafted = candidate;
     draftedIn = slot;
@@ -154,14 +143,6 @@ final class PlannedRollup {
   /** Lists the xTs that have committed for this block. */
   List<SignedLeg> draftOf(AnnouncedBlock block) {
     return isDrafted(block) ? List.copyOf(draft) : List.of();
-  }
-
-  /**
-   * Returns how late the block with the last committed xTs was at least: for how long after its due
-   * time the sequencer still announced it as the next block.
-   */
-  Duration draftDelay() {
-    return draftDelay;
   }
 
   Slot draftedIn() {

@@ -18,6 +18,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.scp.LegBudget;
+import network.superblock.protocol.scp.SmallBundles;
 import network.superblock.xtqueue.domain.scheduler.PlannedRollup.NextBlock;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 
@@ -28,20 +29,11 @@ import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
  */
 final class RollupGroup {
 
-  /** A bundle is sized as if at least this much time remained until its voting deadline. */
-  private static final Duration MIN_TIME = Duration.ofMillis(200);
-
   /**
    * How long after an xT commits the queue keeps throttling xTs with heavier penalties on the same
    * rollups. This covers the pause before the same wallet's next xT.
    */
   private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
-
-  /**
-   * For how many bundles the cheapest tier of a late bundle loses its share, so that the other
-   * tiers can work off the backlog that it may have caused.
-   */
-  private static final int CATCH_UP_BUNDLES = 3;
 
   /** A new attempt to commit a bundle, with its xTs and the planner to run. */
   record Plan(
@@ -49,6 +41,7 @@ final class RollupGroup {
 
   final SortedSet<ChainId> chains;
   final Penalties penalties = new Penalties();
+  final BundleSizer sizer = new BundleSizer();
   final OverloadDetector overload = new OverloadDetector();
 
   /** The xTs that are throttled alike, because they share a tier and a penalty level. */
@@ -69,17 +62,7 @@ final class RollupGroup {
   Instant notBefore = Instant.MIN;
 
   private final PlannedRollups rollups;
-  private final GasRate gasRate = new GasRate();
-
-  /** Pays for late bundles that a too high gas rate explains. An attacker can imitate those. */
-  private final TokenBucket probing = new TokenBucket();
-
-  /** Whether a plan that ends too late is abandoned. That holds for every second late attempt. */
-  private boolean abandonsLatePlan = true;
-
-  // The cheapest tier of the last late bundle, and for how many more bundles it yields.
-  private Tier lateTier = Tier.API_KEY;
-  private int catchUpBundles;
+  private Lateness lateness = new Lateness.OnTime();
 
   RollupGroup(SortedSet<ChainId> chains, PlannedRollups rollups) {
     this.chains = chains;
@@ -89,6 +72,11 @@ final class RollupGroup {
   /** Returns the longest block time among this set of rollups. */
   Duration blockTime() {
     return Collections.max(chains.stream().map(it -> rollups.get(it).blockTime()).toList());
+  }
+
+  /** Returns the gas budget of a bundle that has a whole block to itself. */
+  long bundleGas() {
+    return sizer.bundleGas();
   }
 
   /**
@@ -101,7 +89,7 @@ final class RollupGroup {
 
   void recordDemand(PendingXt xt, Instant until) {
     demandExpiry.merge(
-        new Demand(xt.tier(), xt.penaltyLevel),
+        new Demand(xt.tier(), xt.penaltyLevel()),
         until,
         (old, _) -> old.isAfter(until) ? old : until);
   }
@@ -123,7 +111,7 @@ final class RollupGroup {
    * ones need half of it left, so that they cannot starve the rest.
    */
   boolean hasTimeFor(PendingXt xt, Map<ChainId, Integer> least, Instant now) {
-    var own = xt.penaltyLevel + countOverBudget(xt.tier(), now);
+    var own = xt.penaltyLevel() + countOverBudget(xt.tier(), now);
     return chains.stream()
         .allMatch(chain -> {
           var steps = own - least.getOrDefault(chain, own);
@@ -142,81 +130,76 @@ final class RollupGroup {
     blocks.forEach((on, it) ->
         bases.put(on, new BundlePlanner.Base(it.block(), rollups.get(on).draftOf(it.block()))));
     if (blocks.isEmpty()
-        || !chains.stream()
-            .allMatch(it -> comesInTime(it, requireNonNull(blocks.get(it)), slot, now))) {
+        || !blocks.entrySet().stream().allMatch(it -> isOpen(it.getKey(), it.getValue(), slot))) {
       return Optional.empty();
     }
     var next = blocks.values();
     var votesUntil = Collections.min(next.stream().map(NextBlock::votesUntil).toList());
-    var time = Collections.max(List.of(Duration.between(now, votesUntil), MIN_TIME));
+    var dueAt = Collections.min(next.stream().map(NextBlock::dueAt).toList());
     var timestamp = next.stream().mapToLong(it -> it.block().timestamp()).max().orElseThrow();
     var draft = bases.values().stream().flatMap(base -> base.draft().stream()).toList();
     var draftGas = draft.stream().mapToLong(it -> LegBudget.gasLimitOf(it.transactions())).sum();
     var alive = ready.stream().filter(xt -> xt.stored.expiresAt().getEpochSecond() >= timestamp);
-    if (draft.isEmpty()) {
-      gasRate.blockMade(
-          Collections.max(chains.stream().map(it -> rollups.get(it).draftDelay()).toList()));
-    }
-    var batch = choose(alive.toList(), gasRate.allowance(time) - draftGas, !draft.isEmpty(), now);
-    if (batch.xts().isEmpty()) {
+    var left = Duration.between(now, votesUntil);
+    var hasWholeBlock = draft.isEmpty() && isFreeEarlyFor(dueAt);
+    var budget =
+        hasWholeBlock ? sizer.budgetOfWholeBlock(left, slot) : sizer.budget(left) - draftGas;
+    var batch = choose(alive.toList(), budget, !draft.isEmpty(), now);
+    if (batch.xts().isEmpty() || (!hasWholeBlock && batch.xts().getFirst().gas > budget)) {
       return Optional.empty();
     }
-    var dueAt = Collections.min(next.stream().map(NextBlock::dueAt).toList());
     // Defer, without a penalty, xTs that no longer meet a rollup's limits or prices.
     if (batch.xts().stream().anyMatch(xt -> !xt.meetsPolicy(bases))) {
       ready.stream()
           .filter(xt -> !xt.meetsPolicy(bases))
-          .forEach(xt -> xt.deferSoloSimulation(dueAt, now));
+          .forEach(xt -> xt.deferSoloSimulation(/* wasRefused= */ false, dueAt, now));
       return plan(ready.stream().filter(xt -> xt.isReady(now)).toList(), slot, now);
     }
     batch.xts().forEach(xt -> xt.sendCallerToTheBack(ready, now));
     waitsSince = Instant.MAX;
     freeSince = Instant.MAX;
-    var attempt = new Attempt(now, time, dueAt, draftGas, batch.isFull());
-    var planner = new BundlePlanner(batch.candidates(), bases, attempt.votesUntil());
+    var attempt = new Attempt(now, votesUntil, dueAt, draftGas, batch.isFull(), Duration.ZERO);
+    var planner = new BundlePlanner(batch.candidates(), bases, votesUntil);
     return Optional.of(new Plan(chains, attempt, batch.xts(), planner));
   }
 
   /**
-   * Returns whether to plan a bundle for the rollup's next block: either enough time remains to
-   * vote, or the xTs have waited a whole block time, so waiting longer would not help. A block that
-   * was announced without any voting time never gets a bundle.
+   * Returns whether a block can take a bundle: it was announced with some voting time, and its
+   * committed xTs are from the current slot (spec row P2).
    */
-  private boolean comesInTime(ChainId chain, NextBlock next, Slot slot, Instant now) {
+  private boolean isOpen(ChainId chain, NextBlock next, Slot slot) {
     var rollup = rollups.get(chain);
-    var left = Duration.between(now, next.votesUntil());
-    var least = gasRate.minLeadTime(rollup.blockTime());
-    if (rollup.draftOf(next.block()).isEmpty()) {
-      return left.compareTo(least) >= 0
-          || (next.block().votesFor().isPositive()
-              && freeSince.isBefore(next.dueAt().minus(rollup.blockTime())));
-    }
-    // If the block already has committed xTs, a further bundle needs twice the time, because every
-    // simulation re-executes them. They must also be from the current slot (spec row P2).
-    return left.compareTo(least.multipliedBy(2)) >= 0 && rollup.draftedIn().equals(slot);
+    return next.block().votesFor().isPositive()
+        && (rollup.draftOf(next.block()).isEmpty() || rollup.draftedIn().equals(slot));
+  }
+
+  /**
+   * Returns whether the group has had its rollups since the first third of the block time. A later
+   * block would not offer it much more time, so it must not wait for one.
+   */
+  private boolean isFreeEarlyFor(Instant dueAt) {
+    var shortest = Collections.min(chains.stream().map(it -> rollups.get(it).blockTime()).toList());
+    return freeSince.isBefore(dueAt.minus(shortest.multipliedBy(2).dividedBy(3)));
   }
 
   /**
    * Selects the next bundle's xTs. An xT penalized for an earlier failure runs alone, and only
    * first in a block. Otherwise the bundle takes the unpenalized xTs that fit its gas budget.
    */
-  private Batch choose(List<PendingXt> ready, long allowance, boolean hasDraft, Instant now) {
+  private Batch choose(List<PendingXt> ready, long budget, boolean hasDraft, Instant now) {
     var penalized =
         ready.stream()
-            .filter(xt -> xt.penalties > 0 && xt.predecessors.isEmpty())
-            .min(Comparator.comparingInt(xt -> xt.penalties));
+            .filter(xt -> xt.penalties() > 0 && xt.predecessors.isEmpty())
+            .min(Comparator.comparingInt(PendingXt::penalties));
     if (penalized.isPresent() && !hasDraft) {
       return new Batch(List.of(penalized.get()), false);
     }
-    var others = ready.stream().filter(xt -> xt.penalties == 0).toList();
-    var costlier = others.stream().filter(xt -> xt.tier().compareTo(lateTier) < 0).toList();
+    var others = ready.stream().filter(xt -> xt.penalties() == 0).toList();
+    var costlier = others.stream().filter(xt -> lateness.favours(xt.tier())).toList();
     var catchesUp =
-        catchUpBundles > 0
-            && Batch.gasOf(costlier) >= allowance
+        Batch.gasOf(costlier) >= budget
             && costlier.stream().anyMatch(xt -> xt.predecessors.isEmpty());
-    var batch = Batch.of(catchesUp ? costlier : others, penalties, allowance, now);
-    var fits = !hasDraft || batch.xts().stream().limit(1).allMatch(xt -> xt.gas <= allowance);
-    return fits ? batch : new Batch(List.of(), false);
+    return Batch.of(catchesUp ? costlier : others, penalties, budget, now);
   }
 
   /** Penalizes xTs that kept failing during planning, and returns the bundle to offer. */
@@ -224,33 +207,36 @@ final class RollupGroup {
     var planner = plan.planner();
     var seeds = planner.seeds();
     var failed = planner.failed();
-    var isLate =
-        now.plus(gasRate.minLeadTime(blockTime()).dividedBy(2))
-            .isAfter(plan.attempt().votesUntil());
+    var attempt = plan.attempt();
     var offenders = new ArrayList<PendingXt>();
     for (var xt : plan.xts()) {
-      xt.seeds = requireNonNull(seeds.get(xt.id));
-      xt.wasRefused = planner.wasRefusedAt(xt.id);
-      var keepsFailing = failed.contains(xt.id) && xt.failedInPlan(plan.attempt().dueAt(), now);
+      xt.planned(requireNonNull(seeds.get(xt.id)));
+      var keepsFailing =
+          failed.contains(xt.id)
+              && xt.failedInPlan(planner.wasRefusedAt(xt.id), attempt.dueAt(), now);
       if (keepsFailing || planner.exceededRoundLimit(xt.id)) {
         penalties.add(xt, now);
         offenders.add(xt);
       }
     }
     var bundle = planner.bundle();
-    bundle.ifPresent(_ -> gasRate.planned(planner.fullBlockGasLimits()));
+    bundle.ifPresent(_ -> sizer.planned(planner.fullBlockGasLimits()));
     if (bundle.isEmpty() && failed.isEmpty()) {
       // No further xT fits in the bytes that a rollup's batcher allows for this block, so wait for
       // the next block.
-      notBefore = plan.attempt().dueAt();
+      notBefore = attempt.dueAt();
     }
-    // Abandon a bundle planned too late for its block, since offering it would waste the next block
-    // too. Offer every second late bundle anyway, or a slow machine would never commit an xT.
-    var isGivenUp = isLate && abandonsLatePlan;
+    // Abandon a bundle that is planned too late for its block. After a late attempt, a small one is
+    // offered anyway and gets the next block, or a slow machine would never commit an xT.
+    var gas = attempt.draftGas() + Batch.gasOf(plan.xts());
+    var isGivenUp =
+        !sizer.hasTimeToVote(gas, Duration.between(now, attempt.votesUntil()))
+            && !(lateness instanceof Lateness.Late
+                && bundle.filter(SmallBundles::isSmall).isPresent());
     if (!offenders.isEmpty()) {
-      charge(offenders, Set.of(), plan.attempt().costAt(now), now);
+      charge(offenders, Set.of(), attempt.costAt(now), now);
     } else if (isGivenUp) {
-      ended(new AttemptOutcome.Late(Set.of()), plan.attempt(), plan.xts(), now);
+      ended(new AttemptOutcome.Late(Set.of()), attempt, plan.xts(), now);
     }
     return bundle.filter(_ -> !isGivenUp);
   }
@@ -260,34 +246,29 @@ final class RollupGroup {
     var gas = attempt.draftGas() + Batch.gasOf(xts);
     switch (outcome) {
       case AttemptOutcome.Committed _ -> {
-        gasRate.grow(attempt, gas, blockTime(), now);
+        sizer.committed(gas, Duration.between(attempt.beganAt(), now).minus(attempt.sealWait()));
         overload.served(xts.size(), now);
-        abandonsLatePlan = true;
-        catchUpBundles = attempt.isFull() ? Math.max(0, catchUpBundles - 1) : 0;
+        lateness = attempt.isFull() ? lateness.afterFullBundle() : new Lateness.OnTime();
         xts.forEach(xt -> recordDemand(xt, now.plus(ACTIVE_FOR)));
         // A penalized xT has had the rollups to itself, so even its commit costs the others time.
         xts.stream()
-            .filter(xt -> xt.penalties > 0)
+            .filter(xt -> xt.penalties() > 0)
             .forEach(xt -> chargeThrottled(xt.tier(), attempt.costAt(now), now));
       }
       case AttemptOutcome.Late(var responsible) -> {
-        var wasTooLarge = xts.size() > 1 && gasRate.shrink(attempt, gas);
+        if (xts.size() > 1) {
+          sizer.late(gas);
+        }
         overload.served(0, now);
         notBefore = attempt.dueAt();
-        abandonsLatePlan = !abandonsLatePlan;
-        lateTier = cheapestOf(xts);
-        catchUpBundles = CATCH_UP_BUNDLES;
+        lateness = new Lateness.Late(cheapestOf(xts));
         penalties.late(xts, now);
         // A slow machine makes any bundle late, so often no xT is at fault.
         xts.reversed().stream()
-            .filter(xt -> xt.isHeavy() || xt.penalties > 0)
+            .filter(xt -> xt.isHeavy() || xt.penalties() > 0)
             .findFirst()
             .ifPresent(xt -> penalties.add(xt, now));
-        if (wasTooLarge && xts.stream().noneMatch(PendingXt::isSuspect) && probing.holds(0, now)) {
-          probing.take(attempt.costAt(now), now);
-        } else {
-          charge(xts, responsible, attempt.costAt(now), now);
-        }
+        charge(xts, responsible, attempt.costAt(now), now);
       }
       case AttemptOutcome.Blamed(var offender, var voters) -> {
         penalties.add(offender, xts.stream().takeWhile(xt -> !xt.equals(offender)).toList(), now);
@@ -310,7 +291,7 @@ final class RollupGroup {
    * @param responsible the rollups to charge; empty means all of the bundle's rollups
    */
   void charge(List<PendingXt> causes, Set<ChainId> responsible, Duration lost, Instant now) {
-    if (causes.stream().allMatch(xt -> xt.penaltyLevel == 0)) {
+    if (causes.stream().allMatch(xt -> xt.penaltyLevel() == 0)) {
       for (var chain : responsible.isEmpty() ? chains : responsible) {
         cheapestOf(causes)
             .andCheaper()

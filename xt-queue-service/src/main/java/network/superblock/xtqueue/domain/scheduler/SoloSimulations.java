@@ -10,10 +10,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.planning.AnnouncedBlock;
-import network.superblock.xtqueue.domain.scheduler.PendingXt.SoloState;
 import network.superblock.xtqueue.domain.scheduler.PlannedRollup.NextBlock;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 
@@ -45,17 +45,17 @@ final class SoloSimulations {
   void start(Instant now) {
     var line =
         window.byRank().stream()
-            .filter(xt -> xt.soloState == SoloState.NEEDED && !xt.isPaused)
+            .filter(xt -> xt.solo() instanceof SoloState.Due && !xt.isPaused)
             .filter(xt -> xt.isWaiting(now) && xt.predecessors.isEmpty())
-            .sorted(
-                Comparator.<PendingXt>comparingInt(xt -> xt.lane)
-                    .thenComparingInt(xt -> xt.retries))
+            .sorted(Comparator.comparingInt(PendingXt::lane).thenComparingInt(PendingXt::retries))
             .toList();
     for (var xt : line) {
-      if (!work.waitsFor(xt.soloSimulationAt, now) && hasCapacityFor(xt)) {
-        var blocks = rollups.nextBlocks(xt.chains, xt.soloSimulationAt, now);
+      if (xt.solo() instanceof SoloState.Due due
+          && !work.waitsFor(due.at(), now)
+          && hasCapacityFor(xt)) {
+        var blocks = rollups.nextBlocks(xt.chains, due.at(), now);
         if (!blocks.isEmpty()) {
-          start(xt, blocks, now);
+          start(xt, due, blocks, now);
         }
       }
     }
@@ -75,12 +75,13 @@ final class SoloSimulations {
     return near.size() < PER_CHAIN && callers.size() < capacity;
   }
 
-  private void start(PendingXt xt, SortedMap<ChainId, NextBlock> next, Instant now) {
+  private void start(
+      PendingXt xt, SoloState.Due due, SortedMap<ChainId, NextBlock> next, Instant now) {
     var blocks = new TreeMap<ChainId, AnnouncedBlock>();
     next.forEach((chain, it) -> blocks.put(chain, it.block()));
-    xt.chains.forEach(on -> xt.conclusiveAfter.putIfAbsent(on, rollups.get(on).lastCommitted()));
-    xt.soloState = SoloState.RUNNING;
-    xt.soloSimulationAt = now;
+    var lastCommitted = new HashMap<ChainId, BlockNumber>();
+    xt.chains.forEach(chain -> lastCommitted.put(chain, rollups.get(chain).lastCommitted()));
+    xt.startSoloSimulation(due, lastCommitted, now);
     var chains = xt.request().transactions().stream().map(TransactionRequest::chain).toList();
     // Simulate the xT without cached mailbox messages, so no other xT affects the result.
     var task = new PlanningTask.SoloSimulation(xt.request(), new Planner(chains), blocks);
@@ -94,21 +95,23 @@ final class SoloSimulations {
    */
   void ended(PlanningTask.SoloSimulation task, boolean hasResponse, Instant now) {
     var xt = requireNonNull(running.remove(task));
-    var took = Duration.between(xt.soloSimulationAt, now);
+    var run = (SoloState.Running) xt.solo();
+    var took = Duration.between(run.since(), now);
     if (hasResponse && window.recall(xt.id).filter(xt::equals).isPresent()) {
-      applyResult(xt, task, now);
+      applyResult(xt, run, task, now);
     } else {
-      xt.deferSoloSimulation(now, now);
+      xt.deferSoloSimulation(run.wasRefused(), now, now);
     }
     var wasSlow = took.compareTo(Attempt.TIMEOUT) > 0 && task.planner().hasRunEverywhere();
-    if ((wasSlow || (xt.wasRefused && hasResponse)) && xt.soloState != SoloState.PASSED) {
-      xt.wasRefused = false;
+    if ((wasSlow || (run.wasRefused() && hasResponse))
+        && !(xt.solo() instanceof SoloState.Passed)) {
       order.group(xt.chains).penalties.add(xt, now);
       order.group(xt.chains).chargeThrottled(xt.tier(), took, now);
     }
   }
 
-  private void applyResult(PendingXt xt, PlanningTask.SoloSimulation task, Instant now) {
+  private void applyResult(
+      PendingXt xt, SoloState.Running run, PlanningTask.SoloSimulation task, Instant now) {
     var objection = task.planner().objection();
     if (objection.isEmpty()) {
       xt.passed(task.planner().messages());
@@ -118,14 +121,14 @@ final class SoloSimulations {
     // that case, simulate it again after their block instead of aborting it.
     var lacksADraft =
         task.blocks().entrySet().stream()
-            .filter(each -> !xt.isConclusiveIn(each.getKey(), each.getValue().number()))
+            .filter(each -> !run.isConclusiveIn(each.getKey(), each.getValue().number()))
             .map(each -> rollups.get(each.getKey()).nextRequestAt())
             .max(Comparator.naturalOrder());
     var mayWait =
         task.planner().isUnderpriced(xt.request())
             && !window.callersAtQuota.contains(xt.stored.caller());
-    if (mayWait || objection.get().mayRunAgain() || lacksADraft.isPresent() || xt.mayStart) {
-      xt.deferSoloSimulation(lacksADraft.orElse(now), now);
+    if (mayWait || objection.get().mayRunAgain() || lacksADraft.isPresent() || xt.mayStart()) {
+      xt.deferSoloSimulation(/* wasRefused= */ false, lacksADraft.orElse(now), now);
     } else {
       window.abort(xt, objection.get(), now);
     }

@@ -123,7 +123,7 @@ final class XtWindow {
 
   void changed(XtEntry entry) {
     var isQueued = entry.status() instanceof XtStatus.Queued;
-    find(entry.id()).ifPresent(xt -> xt.isQueued = isQueued);
+    find(entry.id()).ifPresent(xt -> xt.setQueued(isQueued));
     if (entry.offeredIn().isEmpty()) {
       remove(entry.id()).filter(_ -> isQueued).ifPresent(xt -> unmarked.put(xt.id, xt));
     }
@@ -153,7 +153,7 @@ final class XtWindow {
       hasInherited = true;
       // After a leader change, assume that the publisher may start any xT that the store marks as
       // offered in this slot, because the previous queue leader may have sent that offer.
-      store.offered(slot.slot()).forEach(stored -> add(stored, now).mayStart = true);
+      store.offered(slot.slot()).forEach(stored -> add(stored, now).offered());
     }
     if (isOpen) {
       fill(slot, now);
@@ -161,7 +161,7 @@ final class XtWindow {
     // Cancellations are read last, so no plan contains both an xT and its replacement.
     if (!byId.isEmpty()) {
       for (var id : store.toCancel(slot.slot())) {
-        find(id).ifPresent(xt -> xt.isCancelled = true);
+        find(id).ifPresent(PendingXt::cancel);
         isOrdered = false;
       }
     }
@@ -203,7 +203,7 @@ final class XtWindow {
         .filter(xt ->
             xt.stored.covered() == kind.covered()
                 && xt.isAnonymous() == kind.anonymous()
-                && !xt.isCancelled)
+                && !xt.isCancelled())
         // An xT behind an earlier nonce may wait for long, so it takes no rollup's capacity.
         .forEach(xt ->
             capacity.take(xt.predecessors.isEmpty() ? xt.chains : Set.of(), xt.stored.caller()));
@@ -233,7 +233,7 @@ final class XtWindow {
     var _ = remove(id);
     var xt = requireNonNullElseGet(unmarked.remove(id), () -> pending(stored, now));
     xt.stored = stored;
-    xt.isQueued = stored.queued();
+    xt.setQueued(stored.queued());
     byId.put(id, xt);
     byRank.add(xt);
     isOrdered = false;
@@ -258,7 +258,7 @@ final class XtWindow {
     isOrdered = true;
     var last = new HashMap<Account, PendingXt>();
     for (var xt : byRank) {
-      if (!xt.isCancelled) {
+      if (!xt.isCancelled()) {
         xt.predecessors =
             xt.accounts.stream().map(last::get).filter(Objects::nonNull).distinct().toList();
         xt.accounts.forEach(account -> last.put(account, xt));

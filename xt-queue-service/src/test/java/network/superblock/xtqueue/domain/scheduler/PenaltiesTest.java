@@ -194,7 +194,7 @@ class PenaltiesTest {
     IntStream.range(0, 1_200).forEach(i -> scene.submit(GOOD, ASKING, 500_000, B, 9_000 + i % 4));
     var other = scene.submit(GOOD, ASKING);
 
-    assertThat(scene.offer().bundle().ids()).hasSize(13).element(4).isEqualTo(other);
+    assertThat(scene.offer().bundle().ids()).hasSize(14).element(4).isEqualTo(other);
   }
 
   @Test
@@ -213,6 +213,7 @@ class PenaltiesTest {
   void aCallerWhoseSoloSimulationsAreSlowAndFailSoonGetsNoMore() {
     scene.caller = ATTACKER;
     IntStream.range(0, 9).forEach(_ -> scene.submit(NEWCOMER, FAILING));
+    scene.nextTasks().forEach(scene::run);
     scene.nextTasks().forEach(scene::run);
     var slow = scene.nextTasks();
     scene.pass(4_000);

@@ -1,12 +1,12 @@
 package network.superblock.xtqueue.domain.scheduler;
 
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.RECOVERING;
-import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.A;
 import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.B;
 import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.C;
 import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.D;
 import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.GOOD;
 import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.NEWCOMER;
+import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.APPROVING;
 import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.ASKING;
 import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.FAILING;
 import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.NEEDING_TO_BE_FIRST;
@@ -25,7 +25,7 @@ class SoloSimulationsTest {
   private final SchedulerScene scene = new SchedulerScene();
 
   @Test
-  void aNewcomerIsSimulatedSoloAndRunsInTheLowPriorityLane() {
+  void aNewcomerRunsInTheLowPriorityLane() {
     var newcomer = scene.submit(NEWCOMER, ASKING);
     var first = scene.offer();
     var trusted = scene.submit(GOOD, ASKING);
@@ -33,7 +33,27 @@ class SoloSimulationsTest {
     scene.nextBlock();
 
     assertThat(scene.offer().bundle().ids()).containsExactly(trusted, newcomer);
-    assertThat(scene.simulatedSolo).containsExactly(newcomer);
+  }
+
+  @Test
+  void newcomersShareOnePlanAndOnlyTheFailuresAreSimulatedSolo() {
+    var before = Stream.generate(() -> scene.submit(NEWCOMER, ASKING)).limit(10).toList();
+    var failing = scene.submit(NEWCOMER, FAILING);
+    var after = scene.submit(NEWCOMER, ASKING);
+
+    assertThat(scene.offer().bundle().ids()).hasSize(11).containsAll(before).endsWith(after);
+    assertThat(scene.plans).hasSize(1);
+    assertThat(scene.simulatedSolo).containsExactly(failing);
+    assertThat(scene.aborted).containsExactly(failing);
+  }
+
+  @Test
+  void anXtWithSeveralTransactionsInALegIsSimulatedSoloBeforeItsPlan() {
+    var xt = scene.submit(GOOD, APPROVING);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(xt);
+    assertThat(scene.simulatedSolo).containsExactly(xt);
+    assertThat(scene.plans).hasSize(1);
   }
 
   @Test
@@ -83,7 +103,7 @@ class SoloSimulationsTest {
 
   @Test
   void aPreparedXtIsNotSimulatedSoloAgain() {
-    var xt = scene.submit(NEWCOMER, ASKING);
+    var xt = scene.submit(NEWCOMER, APPROVING);
     scene.prepared.add(xt);
 
     assertThat(scene.offer().bundle().ids()).containsExactly(xt);
@@ -93,11 +113,11 @@ class SoloSimulationsTest {
   @Test
   void aFirstSoloSimulationGoesBeforeARepetition() {
     scene.withoutNode.add(B);
-    var repeated = Stream.generate(() -> scene.submit(NEWCOMER, ASKING)).limit(3).toList();
+    var repeated = Stream.generate(() -> scene.submit(NEWCOMER, APPROVING)).limit(3).toList();
     scene.settle();
     scene.pass(100);
     scene.withoutNode.clear();
-    var fresh = scene.submit(NEWCOMER, ASKING);
+    var fresh = scene.submit(NEWCOMER, APPROVING);
 
     scene.settle();
 
@@ -108,7 +128,7 @@ class SoloSimulationsTest {
   void fourCallersWithEndlessSoloSimulationsLeaveCapacityForAnother() {
     for (var caller : List.of("1", "2", "3", "4")) {
       scene.caller = Optional.of(caller);
-      IntStream.range(0, 9).forEach(_ -> scene.submit(NEWCOMER, A, B));
+      IntStream.range(0, 9).forEach(_ -> scene.submit(NEWCOMER, APPROVING));
       scene.nextTasks().stream()
           .filter(PlanningTask.Announce.class::isInstance)
           .forEach(scene::run);
@@ -116,7 +136,7 @@ class SoloSimulationsTest {
     }
     scene.caller = Optional.empty();
 
-    var honest = scene.submit(NEWCOMER, A, B);
+    var honest = scene.submit(NEWCOMER, APPROVING);
 
     assertThat(scene.offer().bundle().ids()).containsExactly(honest);
   }
@@ -124,7 +144,7 @@ class SoloSimulationsTest {
   @Test
   void aGroupGetsSixSoloSimulationsAtATimeAndARollupEight() {
     for (var partner : List.of(B, C, D)) {
-      IntStream.range(0, 7).forEach(_ -> scene.submit(NEWCOMER, A, partner));
+      IntStream.range(0, 7).forEach(_ -> scene.submit(NEWCOMER, APPROVING, 100_000, partner));
     }
     scene.nextTasks().forEach(scene::run);
 
@@ -137,7 +157,7 @@ class SoloSimulationsTest {
   @Test
   void anXtThatNeverGetsAResponseIsSimulatedSoloEverMoreRarely() {
     scene.withoutNode.add(B);
-    scene.submit(NEWCOMER, ASKING);
+    scene.submit(NEWCOMER, APPROVING);
     var soloSimulations = 0;
     for (var second = 0; second < 1_800; second++) {
       scene.nextTasks().forEach(scene::run);
@@ -152,8 +172,8 @@ class SoloSimulationsTest {
 
   @Test
   void anXtIsSimulatedSoloOnlyAfterItsSignersEarlierOne() {
-    var first = scene.submit(NEWCOMER, ASKING, 100_000, B, 7);
-    scene.submit(NEWCOMER, ASKING, 100_000, B, 7);
+    var first = scene.submit(NEWCOMER, APPROVING, 100_000, B, 7);
+    scene.submit(NEWCOMER, APPROVING, 100_000, B, 7);
 
     scene.settle();
 

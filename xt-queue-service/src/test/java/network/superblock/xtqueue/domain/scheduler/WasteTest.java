@@ -58,9 +58,8 @@ class WasteTest {
     assertThat(timeouts).isBetween(10, 16);
   }
 
-  /** Two buckets pay: that of the newcomers, and that of the gas rate. */
   @Test
-  void lowGasXtsThatMakeTheirBundlesLateGetAQuarterOfTheTime() {
+  void lowGasXtsThatMakeTheirBundlesLateGetAFifthOfTheTime() {
     scene.caller = Optional.of("192.0.2.1");
     var slow = new HashSet<XtId>();
     scene.submit(GOOD, ASKING);
@@ -70,10 +69,9 @@ class WasteTest {
             offer -> !Collections.disjoint(slow, offer.bundle().ids()),
             () -> slow.add(scene.submit(NEWCOMER, ASKING, 200_000, B)));
 
-    assertThat(timeouts).isBetween(20, 24);
+    assertThat(timeouts).isBetween(10, 16);
   }
 
-  /** A late bundle after a commit may be the gas rate's mistake, which an attacker can imitate. */
   @Test
   void anAttackerThatWaitsForACommitBeforeEachLateBundleGetsNoMore() {
     scene.caller = Optional.of("192.0.2.1");
@@ -95,7 +93,7 @@ class WasteTest {
               }
             });
 
-    assertThat(timeouts).isBetween(20, 24);
+    assertThat(timeouts).isBetween(10, 16);
   }
 
   @Test

@@ -130,9 +130,9 @@ public final class BundlePlanner {
     this.all = xts.stream().map(it -> new Member(it, new Planner(chains, it.seeds()))).toList();
     this.batch = new ArrayList<>(all);
     chains.forEach(chain -> ran.put(chain, 0));
-    // An earlier simulation has already found the messages that the first leg sends. Simulate the
-    // other legs first, because their replies are more likely to have changed.
-    if (!xts.getFirst().seeds().isEmpty()) {
+    // If earlier simulations have found the messages that all first legs send, simulate the other
+    // legs first, because their replies are more likely to have changed.
+    if (xts.stream().noneMatch(it -> it.seeds().isEmpty())) {
       ran.putLast(chains.getFirst(), 0);
     }
   }

@@ -64,6 +64,17 @@ class BundlePlannerTest {
   }
 
   @Test
+  void oneXtWithoutSeedsCostsThreeRoundsAndNotFour() {
+    add(1, Kind.ASKING);
+    var seeds = plan().seeds();
+    add(1, Kind.ASKING);
+    batch.replaceAll(it ->
+        new Candidate(it.id(), it.xt(), it.after(), seeds.getOrDefault(it.id(), List.of()), false));
+
+    assertThat(plan().rounds()).isEqualTo(3);
+  }
+
+  @Test
   void failedXtsLeaveTogetherAndTheRestRunsWithoutTheirChanges() {
     var first = add(1, Kind.COUNTING);
     var failing = add(2, Kind.COUNTING_THEN_FAILING);

@@ -45,6 +45,8 @@ public final class ToyRollups {
   /** Says what an xT does. */
   public enum Kind {
     ASKING,
+    /** It asks, and each of its legs has two transactions. */
+    APPROVING,
     /** Its request has 20 kB. */
     LARGE,
     /** It uses no message. */
@@ -84,10 +86,11 @@ public final class ToyRollups {
         RlpList.of(
             LongStream.of(0, number, tip, 1_000 * tip, gas).mapToObj(RlpString::of).toList());
     var transaction = Bytes.of((byte) 2).concat(fields.encoded());
+    var leg = Collections.nCopies(kind == Kind.APPROVING ? 2 : 1, transaction);
     var xt =
         new XtRequest(
             Stream.of(asking, responding)
-                .map(chain -> new TransactionRequest(chain, List.of(transaction)))
+                .map(chain -> new TransactionRequest(chain, leg))
                 .toList());
     var request = ToyLeg.header(asking, responding, number);
     toys.put(xt.id(), new Toy(kind, request, ToyLeg.header(responding, asking, number)));
