@@ -1,5 +1,6 @@
 package network.superblock.xtqueue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -38,6 +39,11 @@ public final class AdmissionBatcher implements AutoCloseable {
   private static final int MAX_BYTES_WAITING = 64 << 20;
   private static final int MAX_BYTES_PER_BATCH = 4 << 20;
 
+  /** Under load, a batch gathers until it has this many xTs, for at most {@link #LINGER}. */
+  private static final int GOOD_BATCH = 8;
+
+  private static final Duration LINGER = Duration.ofMillis(200);
+
   private record PendingAdmission(
       BatchAdmission.Request request, int bytes, CompletableFuture<AdmissionResult> result) {}
 
@@ -64,7 +70,7 @@ public final class AdmissionBatcher implements AutoCloseable {
     this.overload = overload;
     this.meters = meters;
     this.tracer = tracer;
-    this.inbox = inboxes.open(INBOX, this::storeAll);
+    this.inbox = inboxes.open(INBOX, this::step);
   }
 
   /**
@@ -129,6 +135,17 @@ public final class AdmissionBatcher implements AutoCloseable {
       freeBytes.release(waiting.bytes());
     }
     throw new UnavailableException("requests come faster than they can be stored");
+  }
+
+  /**
+   * Stores a batch, and lets the next one gather if submissions overlap. A transaction takes about
+   * ten statements, however many xTs it has. A client that sends one xT at a time never waits.
+   */
+  private void step(List<PendingAdmission> batch) throws InterruptedException {
+    storeAll(batch);
+    if (batch.size() > 1) {
+      inbox.awaitDepth(GOOD_BATCH, LINGER);
+    }
   }
 
   private void storeAll(List<PendingAdmission> batch) {

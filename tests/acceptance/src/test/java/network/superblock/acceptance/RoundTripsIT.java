@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.UnsignedXt;
@@ -78,19 +79,42 @@ class RoundTripsIT {
     assertAtMost(new Work(5, 32), () -> client.relayer().quote(order));
   }
 
-  /** The xT is refused for its funds, so that no planning mixes with the calls of its admission. */
   @Test
   void theAdmissionOfASignedXt() {
+    assertAtMost(new Work(0, 2), refusedAdmission());
+  }
+
+  /** One after the other, these would take 64 exchanges and 160 statements. */
+  @Test
+  void admissionsAtTheSameTimeShareTheirReadsAndStatements() {
+    var admission = refusedAdmission();
+
+    assertAtMost(
+        new Work(0, 16),
+        () -> {
+          var before = statementsOfTheQueue();
+          Stream.generate(() -> CompletableFuture.runAsync(admission, Thread::startVirtualThread))
+              .limit(32)
+              .toList()
+              .forEach(CompletableFuture::join);
+          assertThat(statementsOfTheQueue() - before).as("statements").isBetween(1L, 48L);
+        });
+  }
+
+  /** The xT is refused for its funds, so that no planning mixes with the calls of its admission. */
+  private Runnable refusedAdmission() {
     var key = DevKey.named("a signer without ether").signingKey();
     var fee = Wei.of(1_000_000_000_000L);
     var call = Transaction.call(0, 100_000, fee, fee, USER, Bytes.EMPTY);
     var xt = network.demos().newXt().add(A, key, call).add(B, key, call).sign();
+    return () ->
+        assertThat(Refusals.of(() -> client.submit(xt)).orElseThrow().detail())
+            .contains("has 0 wei");
+  }
 
-    assertAtMost(
-        new Work(0, 2),
-        () ->
-            assertThat(Refusals.of(() -> client.submit(xt)).orElseThrow().detail())
-                .contains("has 0 wei"));
+  private long statementsOfTheQueue() {
+    var metrics = new RunningService(network.devnet().endpoints().xtQueueService()).prometheus();
+    return sum(metrics.lines().toList(), "spring_data_repository_invocations_seconds_count.*");
   }
 
   /**

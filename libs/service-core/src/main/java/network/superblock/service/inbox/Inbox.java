@@ -112,6 +112,17 @@ public final class Inbox<E> implements AutoCloseable {
     return messages.size();
   }
 
+  /**
+   * Blocks until {@code depth} messages wait, the inbox is closed, or the timeout has passed in
+   * real time. A handler calls it to let its next batch grow.
+   */
+  public synchronized void awaitDepth(int depth, Duration timeout) throws InterruptedException {
+    var end = System.nanoTime() + timeout.toNanos();
+    while (!closed && messages.size() < depth && end - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+    }
+  }
+
   /** Completes when the inbox has ended, with the failure if there was one. */
   public CompletionStage<Optional<Throwable>> ended() {
     return ended.minimalCompletionStage();

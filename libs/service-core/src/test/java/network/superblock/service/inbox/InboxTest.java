@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.SynchronousQueue;
@@ -54,6 +55,28 @@ class InboxTest {
       gate.countDown();
     }
     assertThat(steps).containsExactly(List.of("first"), List.of("a", "b", "c"), List.of("d"));
+  }
+
+  @Test
+  void aHandlerLetsItsNextBatchGrowUntilItIsLargeEnoughOrTheInboxCloses() throws Exception {
+    var self = new CompletableFuture<Inbox<String>>();
+    Inbox.BatchConsumer<String> lingering =
+        events -> {
+          steps.add(events);
+          self.join().awaitDepth(3, Duration.ofHours(1));
+        };
+    try (var inbox = Inbox.start(options(10, 10), clock, lingering)) {
+      self.complete(inbox);
+      inbox.awaitDepth(1, Duration.ofMillis(1));
+      for (var batch : List.of(List.of("first"), List.of("a", "b", "c"))) {
+        for (var event : batch) {
+          inbox.put(event);
+        }
+        await().until(() -> steps.contains(batch));
+      }
+      inbox.put("last");
+    }
+    assertThat(steps).containsExactly(List.of("first"), List.of("a", "b", "c"), List.of("last"));
   }
 
   @Test
