@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import network.superblock.api.xt.XtSubmission;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.service.failpoint.Failpoints;
@@ -78,9 +79,8 @@ public final class AdmissionBatcher implements AutoCloseable {
    * Postgres does not respond. The xT may then be queued or not, and resubmitting is safe.
    */
   public Mono<AdmissionResult> submit(XtOrigin origin, XtSubmission submission) {
-    return validator
-        .validate(submission)
-        .flatMap(validation -> unlessOverloaded(validation, origin))
+    return Mono.defer(() -> refusalForLoad(submission, origin))
+        .switchIfEmpty(validator.validate(submission))
         .flatMap(validation ->
             switch (validation) {
               case Passed passed ->
@@ -99,17 +99,23 @@ public final class AdmissionBatcher implements AutoCloseable {
   }
 
   /**
-   * Rejects a new xT early if its rollups are overloaded. An xT that the queue already has is let
-   * through, because a rejection would wrongly tell its user that it cannot commit.
+   * Rejects a new xT if its rollups are overloaded, before any signature is recovered. An xT that
+   * the queue already has is let through, because a rejection would wrongly tell its user that it
+   * cannot commit. So is a submission that the validator will certainly refuse.
    */
-  private Mono<XtValidation> unlessOverloaded(XtValidation validation, XtOrigin origin) {
-    if (validation instanceof Passed xt
-        && xt.objection().isEmpty()
-        && !overload.admitsXt(xt.xt().chains(), origin.caller())) {
-      var refusal = new AdmissionResult.Refused(AdmissionRefusal.OVERLOADED, Overload.DETAIL);
-      return store.holds(xt.binding().hash()).map(isHeld -> isHeld ? xt : refusal);
+  private Mono<XtValidation> refusalForLoad(XtSubmission submission, XtOrigin origin) {
+    if (XtValidator.checkShape(submission).isPresent()) {
+      return Mono.empty();
     }
-    return Mono.just(validation);
+    var xt = XtValidator.requestOf(submission);
+    if (overload.current().admitsXt(xt, origin.caller())) {
+      return Mono.empty();
+    }
+    var first = xt.transactions().getFirst().transactions().getFirst();
+    return Mono.justOrEmpty(XtBinding.hashClaimedBy(first))
+        .flatMap(store::holds)
+        .filter(isHeld -> !isHeld)
+        .map(_ -> new AdmissionResult.Refused(AdmissionRefusal.OVERLOADED, Overload.DETAIL));
   }
 
   /**

@@ -7,16 +7,13 @@ import com.fasterxml.jackson.annotation.JsonKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import network.superblock.api.ProtocolJson;
-import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.postgres.LeaderElection;
 import network.superblock.xtqueue.admission.Overload;
-import network.superblock.xtqueue.domain.scheduler.QuoteLimiter;
 import network.superblock.xtqueue.postgres.OverloadRepository;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,20 +23,18 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Shares the queue leader's list of overloaded rollups with all replicas through Postgres. Never
- * blocks; a failed read or write is retried a second later. Thread-safe.
+ * blocks; a failed read or write is soon retried. Thread-safe.
  */
 @Component
 public final class SharedOverload {
 
   private static final Logger log = LoggerFactory.getLogger(SharedOverload.class);
 
-  private static final Duration PERIOD = Duration.ofSeconds(1);
+  /** How often the list is written and read. A backlog changes by a bundle with every block. */
+  private static final Duration PERIOD = Duration.ofMillis(250);
 
-  /**
-   * How long the queue leader's list of overloaded rollups stays valid. It spans three polling
-   * periods, because the list takes up to two to reach the other replicas.
-   */
-  private static final Duration LIFETIME = PERIOD.multipliedBy(3);
+  /** How long the queue leader's list stays valid. An idle leader renews it once a second. */
+  private static final Duration LIFETIME = Duration.ofSeconds(3);
 
   interface NameAsKey {
     @JsonKey
@@ -61,8 +56,8 @@ public final class SharedOverload {
   private final LeaderElection election;
   private final InstantSource clock;
   private final AtomicReference<Instant> exchangedAt = new AtomicReference<>(Instant.EPOCH);
-  private final QuoteLimiter quotes = new QuoteLimiter();
   private volatile Overload newest = Overload.NONE;
+  private volatile Overload written = Overload.NONE;
 
   SharedOverload(OverloadRepository rows, LeaderElection election, InstantSource clock) {
     this.rows = rows;
@@ -70,25 +65,8 @@ public final class SharedOverload {
     this.clock = clock;
   }
 
-  /** Returns whether the queue has capacity for the caller's signed xT on these rollups. */
-  boolean admitsXt(Set<ChainId> chains, CallerName caller) {
-    return current().backlogOf(chains).map(it -> it.admitsXt(caller)).orElse(true);
-  }
-
-  /**
-   * Returns whether a quote for these rollups may run now, and counts it if so. A quote that names
-   * only one rollup so far is refused if no partner could make it admissible.
-   */
-  public boolean admitsQuote(Set<ChainId> chains, CallerName caller) {
-    var overload = current();
-    var now = clock.instant();
-    return chains.size() == 1
-        ? !overload.isEveryPairFull(chains.iterator().next(), it -> !quotes.allows(it, caller, now))
-        : overload.backlogOf(chains).map(it -> quotes.tryAcquire(it, caller, now)).orElse(true);
-  }
-
   /** Returns which rollups are overloaded, or none if the queue leader's report is stale. */
-  private Overload current() {
+  public Overload current() {
     if (!election.isLeader()) {
       exchangeIfDue(
           () -> rows.shared().doOnNext(it -> newest = JSON.readValue(it, Overload.class)));
@@ -98,13 +76,16 @@ public final class SharedOverload {
   }
 
   /**
-   * Updates the list of overloaded rollups. A non-empty list is also written to Postgres
-   * periodically, for the other replicas.
+   * Updates the list of overloaded rollups, and writes it to Postgres periodically for the other
+   * replicas. An empty list is written only once.
    */
   void publish(Overload overload) {
     newest = overload;
-    if (!overload.backlogs().isEmpty()) {
-      exchangeIfDue(() -> rows.share(JSON.writeValueAsString(overload)));
+    if (!overload.backlogs().isEmpty() || !written.backlogs().isEmpty()) {
+      exchangeIfDue(() -> {
+        written = overload;
+        return rows.share(JSON.writeValueAsString(overload));
+      });
     }
   }
 

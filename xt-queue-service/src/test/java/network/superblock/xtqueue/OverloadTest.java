@@ -26,10 +26,12 @@ class OverloadTest {
     var all = overload(full(A, B), full(A, C));
     var light = new CallerName.IpAddress("192.0.2.2");
 
-    assertThat(some.isEveryPairFull(A, it -> !it.admitsXt(HEAVY))).isFalse();
-    assertThat(all.isEveryPairFull(A, it -> !it.admitsXt(HEAVY))).isTrue();
-    assertThat(all.isEveryPairFull(A, it -> !it.admitsXt(light))).isFalse();
-    assertThat(Overload.NONE.isEveryPairFull(A, _ -> true)).isFalse();
+    assertThat(some.admitsQuote(Set.of(A), HEAVY)).isTrue();
+    assertThat(some.admitsQuote(Set.of(A, C), HEAVY)).isFalse();
+    assertThat(all.admitsQuote(Set.of(A), HEAVY)).isFalse();
+    assertThat(all.admitsQuote(Set.of(A), light)).isTrue();
+    assertThat(all.admitsAnyQuote(Set.of(A), /* isAnonymous= */ true)).isTrue();
+    assertThat(Overload.NONE.admitsQuote(Set.of(A), HEAVY)).isTrue();
   }
 
   private static Overload overload(Backlog... backlogs) {
@@ -37,6 +39,6 @@ class OverloadTest {
   }
 
   private static Backlog full(ChainId... chains) {
-    return new Backlog(new TreeSet<>(List.of(chains)), 8, Map.of(HEAVY, 100));
+    return new Backlog(new TreeSet<>(List.of(chains)), 12_000_000, Map.of(HEAVY, 12_000_000));
   }
 }

@@ -27,6 +27,7 @@ import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.CallerName;
@@ -143,8 +144,19 @@ class ReplicasIT {
     assertKnown(other, held);
     assertThat(other.xts().simulate(XtSubmission.of(new Wallet(36).xt(A, B))).wouldCommit())
         .isTrue();
+    // The refusal precedes the check of the binding, which needs the signatures.
+    var unbound = new XtSubmission(List.of(late.transactions().getFirst(), legOn(C, held)));
+    assertThat(isOverloaded(() -> other.xts().submit(unbound))).isTrue();
+    var posing = new XtSubmission(List.of(legOn(A, held), late.transactions().getLast()));
+    assertThatThrownBy(() -> other.xts().submit(posing))
+        .isInstanceOfSatisfying(
+            ApiException.Refused.class, refusal -> assertThat(refusal.is("unbound")).isTrue());
     network.clock().advance(Duration.ofSeconds(3));
     assertThat(other.xts().submit(late).getStatusCode().value()).isEqualTo(202);
+  }
+
+  private static XtSubmission.SubmittedLeg legOn(ChainId chain, XtRequest xt) {
+    return new XtSubmission.SubmittedLeg(chain, xt.transactionsOn(chain));
   }
 
   private static boolean isOverloaded(Runnable call) {

@@ -73,8 +73,12 @@ public final class XtValidator {
     if (shape.isPresent()) {
       return shape.get();
     }
-    var xt = new XtRequest(submission.transactions().stream().map(XtValidator::toRequest).toList());
-    return checkBinding(xt, now);
+    return checkBinding(requestOf(submission), now);
+  }
+
+  /** Converts a submission that has passed {@link #checkShape}. */
+  public static XtRequest requestOf(XtSubmission submission) {
+    return new XtRequest(submission.transactions().stream().map(XtValidator::toRequest).toList());
   }
 
   /** Checks the signatures of an xT whose sizes are within the limits, on the caller's thread. */

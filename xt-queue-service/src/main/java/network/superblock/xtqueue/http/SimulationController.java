@@ -72,7 +72,7 @@ class SimulationController implements DeclaresProblems {
     var caller = Caller.of(exchange).name();
     var chains =
         body.transactions().stream().map(XtSubmission.SubmittedLeg::chainId).collect(toSet());
-    if (!overload.admitsQuote(chains, caller)) {
+    if (!overload.current().admitsQuote(chains, caller)) {
       return explained(Mono.error(SimulationException.overloaded()));
     }
     return simulator

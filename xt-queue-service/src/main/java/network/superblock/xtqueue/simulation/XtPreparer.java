@@ -255,7 +255,7 @@ public final class XtPreparer {
     var admitted = ConcurrentHashMap.<Set<ChainId>>newKeySet();
     // The simulation may add rollups to the xT, and each new set of rollups must admit it.
     return legs -> {
-      if (admitted.add(chainsOf(legs)) && !overload.admitsQuote(chainsOf(legs), caller)) {
+      if (admitted.add(chainsOf(legs)) && !overload.current().admitsQuote(chainsOf(legs), caller)) {
         throw SimulationException.overloaded();
       }
     };

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -135,6 +136,16 @@ public record XtBinding(Hash32 hash, Instant deadline) {
   /** Returns whether a signed transaction has a binding, and so must run only inside its xT. */
   public static boolean isIn(Bytes transaction, Address mailbox) {
     return TransactionDecoder.accessListOf(transaction).filter(it -> isIn(it, mailbox)).isPresent();
+  }
+
+  /**
+   * Returns the binding hash that a signed transaction carries, without recovering its signature.
+   * Only {@link BindingCheck} can tell whether the hash is true.
+   */
+  public static Optional<Hash32> hashClaimedBy(Bytes transaction) {
+    return TransactionDecoder.accessListOf(transaction)
+        .flatMap(entries -> entries.reversed().stream().findFirst())
+        .flatMap(entry -> entry.storageKeys().stream().findFirst());
   }
 
   /** Returns whether a block with this timestamp would come too late for the xT. */

@@ -63,6 +63,15 @@ class XtBindingTest {
   }
 
   @Test
+  void readsTheHashThatATransactionClaims() {
+    var xt = builder().add(A, ALICE, call(0)).add(B, BOB, call(0)).sign();
+
+    assertThat(XtBinding.hashClaimedBy(xt.transactionsOn(A).getFirst())).contains(VECTOR);
+    assertThat(XtBinding.hashClaimedBy(SignedTransaction.sign(call(0), ALICE, A).raw())).isEmpty();
+    assertThat(XtBinding.hashClaimedBy(Bytes.fromHex("02c0"))).isEmpty();
+  }
+
+  @Test
   void bindsAccessListAndSetCodeTransactionsAsViemDoes() {
     var two = Wei.of(2);
     var listed =

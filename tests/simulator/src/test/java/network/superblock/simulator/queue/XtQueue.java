@@ -9,12 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
@@ -36,13 +34,12 @@ import network.superblock.simulator.ethereum.PlanningNode;
 import network.superblock.simulator.kafka.Partition;
 import network.superblock.simulator.kafka.Published;
 import network.superblock.simulator.kafka.Topics;
+import network.superblock.xtqueue.admission.Overload;
 import network.superblock.xtqueue.domain.mempool.Reputation;
 import network.superblock.xtqueue.domain.mempool.ReputationBook;
-import network.superblock.xtqueue.domain.scheduler.Backlog;
 import network.superblock.xtqueue.domain.scheduler.OfferRules;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler;
 import network.superblock.xtqueue.domain.scheduler.PlanningTask;
-import network.superblock.xtqueue.domain.scheduler.QuoteLimiter;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 import network.superblock.xtqueue.domain.status.RecordBatch;
 import network.superblock.xtqueue.domain.status.XtStatus;
@@ -62,7 +59,6 @@ public final class XtQueue {
   private final UnaryOperator<Bundle> forgery;
   private final MemoryQueueStore store = new MemoryQueueStore();
   private final Map<Partition<?>, Long> positions = new HashMap<>();
-  private final QuoteLimiter quotes = new QuoteLimiter();
   private LeaderFilter filter = LeaderFilter.atStart();
   private Optional<Leader> leader = Optional.empty();
 
@@ -108,19 +104,10 @@ public final class XtQueue {
     leader().storeChanged();
   }
 
-  /** Returns whether the queue would accept a signed xT for these rollups now. */
-  public boolean admitsXt(SortedSet<ChainId> chains, CallerName caller) {
-    return backlogOf(chains).allMatch(it -> it.admitsXt(caller));
-  }
-
-  /** Returns whether the queue starts a quote for these rollups now. */
-  public boolean admitsQuote(SortedSet<ChainId> chains, CallerName caller) {
-    return backlogOf(chains).allMatch(it -> quotes.tryAcquire(it, caller, leader().process.now()));
-  }
-
-  private Stream<Backlog> backlogOf(SortedSet<ChainId> chains) {
-    return leader().offers.backlogs(leader().process.now()).stream()
-        .filter(it -> it.chains().equals(chains));
+  /** Returns the snapshot by which the queue accepts or refuses quotes and signed xTs now. */
+  public Overload overload() {
+    var now = leader().process.now();
+    return new Overload(now, leader().offers.chains(), leader().offers.backlogs(now));
   }
 
   /** A user wants the xT back. */

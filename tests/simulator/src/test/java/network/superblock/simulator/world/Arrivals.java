@@ -124,7 +124,7 @@ final class Arrivals {
   private void send(Swap swap, XtRequest xt, CallerName caller) {
     if (world.isCalm()) {
       world.users().kinds().remove(xt.id());
-    } else if (world.xts().admitsQuote(xt.chains(), caller)) {
+    } else if (world.xts().overload().admitsQuote(xt.chains(), caller)) {
       if (prepares) {
         world.xts().prepare(xt.id(), world.stage().transactions().scriptedWrites(xt));
       }

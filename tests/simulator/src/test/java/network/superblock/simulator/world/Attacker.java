@@ -87,11 +87,11 @@ record Attacker(
   private static void send(
       HostileXt kind, XtRequest xt, CallerName caller, World world, Dice dice) {
     var queue = world.xts();
-    if (world.isCalm() || !queue.admitsXt(xt.chains(), caller)) {
+    if (world.isCalm() || !queue.overload().admitsXt(xt, caller)) {
       return;
     }
     // If the queue refuses the quote, the attacker submits the xT without one.
-    if (kind.is(Trait.PREPARED) && queue.admitsQuote(xt.chains(), caller)) {
+    if (kind.is(Trait.PREPARED) && queue.overload().admitsQuote(xt.chains(), caller)) {
       queue.prepare(xt.id(), world.stage().transactions().scriptedWrites(xt));
     }
     var lifetime =

@@ -112,10 +112,7 @@ final class AttemptOrder {
   List<Backlog> backlogs(Instant now) {
     var backlogs = new ArrayList<Backlog>();
     byGroup(xt -> xt.isInBacklog(now))
-        .forEach((it, xts) ->
-            it.overload
-                .backlog(xts, window.callersAtQuota, it.blockTime(), now)
-                .ifPresent(backlogs::add));
+        .forEach((it, xts) -> it.backlog(xts, window.callersAtQuota, now).ifPresent(backlogs::add));
     return backlogs;
   }
 

@@ -1,71 +1,100 @@
 package network.superblock.xtqueue.domain.scheduler;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.queue.CallerName;
 
 /**
- * The xTs waiting for an overloaded group of rollups. Decides which callers may submit more. See
- * docs/policy/order.md, "Overload".
+ * The gas in flight on a busy group of rollups. A request is refused while too much of that gas is
+ * ahead of it. See docs/policy/order.md, "Overload".
  *
- * @param capacity how many xTs the group commits in about three seconds
- * @param waiting the number of waiting xTs per caller
+ * @param capacity the gas that may be ahead of a quote
+ * @param waiting per caller, the sum of the gas limits of its xTs that wait or run
  */
 public record Backlog(SortedSet<ChainId> chains, int capacity, Map<CallerName, Integer> waiting) {
 
-  /** The capacity is the number of commits in this time. */
-  static final Duration PERIOD = Duration.ofSeconds(3);
+  /** One bundle runs while the next one fills. */
+  private static final int BUNDLES = 2;
 
-  /** The rate of quotes is measured over this time, which is short so that they form no burst. */
-  static final Duration QUOTE_WINDOW = Duration.ofMillis(500);
+  /** With short blocks the capacity covers this time, because refused clients take a while. */
+  private static final Duration LEAST_TIME = Duration.ofSeconds(4);
+
+  /** About twenty swaps, so that a few callers cannot fill the capacity of a slow group. */
+  private static final long LEAST_CAPACITY = 12_000_000;
+
+  /** The least gas that a request counts as. A quote's gas is not known yet. */
+  private static final long LEAST_GAS = 1_000_000;
 
   public Backlog {
     waiting = Map.copyOf(waiting);
   }
 
   /**
-   * Returns whether a signed xT of this caller fits. Signed xTs are refused much later than quotes,
-   * so that users who have already signed can finish.
-   */
-  public boolean admitsXt(CallerName caller) {
-    return ahead(caller, waiting.getOrDefault(caller, 0) + 1L) < 4 * capacityFor(caller);
-  }
-
-  /**
-   * Returns whether to start a quote for this caller. While as many xTs wait as the capacity says,
-   * quotes start at the rate of commits. A shorter backlog allows up to a third more, and one that
-   * is half as long again allows none.
+   * Sums up the xTs in flight on one group. Returns empty if they do not fill two bundles.
    *
-   * @param round the caller's turn, which is one more than its waiting xTs and its recent quotes
-   * @param quotesAhead the quotes within the last {@link #QUOTE_WINDOW} that had no later turn
+   * @param callersAtQuota the callers that may have any number of further xTs outside the window
    */
-  boolean admitsQuote(CallerName caller, long round, long quotesAhead) {
-    var share = capacityFor(caller);
-    var free = Math.min(3 * share - 2 * ahead(caller, round), share * 4 / 3);
-    return quotesAhead * PERIOD.dividedBy(QUOTE_WINDOW) < free;
+  static Optional<Backlog> of(
+      List<PendingXt> xts, Set<CallerName> callersAtQuota, long bundleGas, Duration blockTime) {
+    if (Batch.gasOf(xts) < BUNDLES * bundleGas) {
+      return Optional.empty();
+    }
+    var waiting = new HashMap<CallerName, Integer>();
+    for (var xt : xts) {
+      waiting.merge(xt.stored.caller(), saturated(xt.gas), (a, b) -> saturated((long) a + b));
+    }
+    callersAtQuota.forEach(caller -> waiting.replace(caller, Integer.MAX_VALUE));
+    var bundles = Math.max(BUNDLES, LEAST_TIME.dividedBy(blockTime));
+    var capacity = Math.max(LEAST_CAPACITY, bundles * bundleGas);
+    return Optional.of(new Backlog(xts.getFirst().chains, saturated(capacity), waiting));
   }
 
-  /** Returns the capacity that API keys leave to a caller without one, and at least a quarter. */
-  private long capacityFor(CallerName caller) {
-    var ofKeys =
-        waiting.entrySet().stream()
-            .filter(it -> !it.getKey().isAnonymous())
-            .mapToLong(Map.Entry::getValue)
-            .sum();
-    return caller.isAnonymous() ? Math.max(capacity - ofKeys, capacity / 4) : capacity;
+  private static int saturated(long gas) {
+    return Math.clamp(gas, 0, Integer.MAX_VALUE);
+  }
+
+  /** Returns whether to start a quote for this caller. */
+  public boolean admitsQuote(CallerName caller) {
+    return fits(caller.isAnonymous(), waiting.getOrDefault(caller, 0) + LEAST_GAS, 1);
+  }
+
+  /** Returns whether any caller of this kind gets a quote, even if only one without an xT does. */
+  public boolean admitsAnyQuote(boolean isAnonymous) {
+    return fits(isAnonymous, LEAST_GAS, 1);
   }
 
   /**
-   * Counts the xTs that precede a caller's next one if all callers take turns. The heaviest callers
-   * are thus rejected first, so a few callers cannot starve the others. Callers with and without an
-   * API key compete only among themselves, because the xTs of keys run first.
+   * Returns whether to accept a caller's signed xT with this total gas limit. It has twice the
+   * capacity of a quote, so that users who got a quote can finish.
    */
-  private long ahead(CallerName caller, long round) {
+  public boolean admitsXt(CallerName caller, long gas) {
+    var own = waiting.getOrDefault(caller, 0) + Math.max(gas, LEAST_GAS);
+    return fits(caller.isAnonymous(), own, 2);
+  }
+
+  /**
+   * Returns whether the gas ahead of a request is below a multiple of the capacity. If callers take
+   * turns, no other caller has more gas ahead than the request's own caller has, so the heaviest
+   * callers are refused first. Callers with and without an API key compete only among themselves,
+   * and the latter get the capacity that the former leave, but at least a quarter.
+   *
+   * @param own the gas of the caller's xTs in flight, and of its request
+   */
+  private boolean fits(boolean isAnonymous, long own, int multiple) {
+    var ofKeys = isAnonymous ? sum(/* isAnonymous= */ false, Long.MAX_VALUE) : 0;
+    return sum(isAnonymous, own) < multiple * Math.max(capacity - ofKeys, capacity / 4);
+  }
+
+  private long sum(boolean isAnonymous, long mostPerCaller) {
     return waiting.entrySet().stream()
-        .filter(other -> caller.isAnonymous() == other.getKey().isAnonymous())
-        .mapToLong(other -> Math.min(other.getValue(), round))
+        .filter(it -> it.getKey().isAnonymous() == isAnonymous)
+        .mapToLong(it -> Math.min(it.getValue(), mostPerCaller))
         .sum();
   }
 }

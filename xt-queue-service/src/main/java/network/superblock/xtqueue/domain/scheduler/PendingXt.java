@@ -224,10 +224,10 @@ final class PendingXt {
     return mayRun;
   }
 
-  /** Returns whether the xT is being planned or voted on, or waits only for busy rollups. */
+  /** Returns whether the xT runs, or waits only for busy rollups or its first solo simulation. */
   boolean isInBacklog(Instant now) {
     var isRunning = status == Status.RUNNING;
-    return (isRunning || isReady(now)) && !isPaused && retries == 0 && predecessors.isEmpty();
+    return (isRunning || isWaiting(now)) && !isPaused && retries == 0 && predecessors.isEmpty();
   }
 
   /** Returns whether the xT is low-priority: it lacks reputation or is throttled. */

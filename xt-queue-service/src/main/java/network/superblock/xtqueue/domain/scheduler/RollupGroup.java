@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SmallBundles;
 import network.superblock.xtqueue.domain.scheduler.PlannedRollup.NextBlock;
@@ -35,6 +36,9 @@ final class RollupGroup {
    */
   private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
 
+  /** After this long without a committed or late bundle, a group counts as unavailable. */
+  private static final Duration AVAILABLE_FOR = Duration.ofSeconds(6);
+
   /** A new attempt to commit a bundle, with its xTs and the planner to run. */
   record Plan(
       SortedSet<ChainId> chains, Attempt attempt, List<PendingXt> xts, BundlePlanner planner) {}
@@ -42,7 +46,6 @@ final class RollupGroup {
   final SortedSet<ChainId> chains;
   final Penalties penalties = new Penalties();
   final BundleSizer sizer = new BundleSizer();
-  final OverloadDetector overload = new OverloadDetector();
 
   /** The xTs that are throttled alike, because they share a tier and a penalty level. */
   private record Demand(Tier tier, int penaltyLevel) {}
@@ -61,6 +64,9 @@ final class RollupGroup {
 
   Instant notBefore = Instant.MIN;
 
+  /** When a bundle last committed or was late, which shows that the rollups are available. */
+  private Instant triedAt = Instant.MIN;
+
   private final PlannedRollups rollups;
   private Lateness lateness = new Lateness.OnTime();
 
@@ -74,9 +80,14 @@ final class RollupGroup {
     return Collections.max(chains.stream().map(it -> rollups.get(it).blockTime()).toList());
   }
 
-  /** Returns the gas budget of a bundle that has a whole block to itself. */
-  long bundleGas() {
-    return sizer.bundleGas();
+  /**
+   * Returns the backlog that these xTs in flight form, if the group is busy. An unavailable group
+   * has none, so its xTs can wait in the database until the outage ends.
+   */
+  Optional<Backlog> backlog(List<PendingXt> xts, Set<CallerName> callersAtQuota, Instant now) {
+    return triedAt.isBefore(now.minus(AVAILABLE_FOR))
+        ? Optional.empty()
+        : Backlog.of(xts, callersAtQuota, sizer.bundleGas(), blockTime());
   }
 
   /**
@@ -247,7 +258,7 @@ final class RollupGroup {
     switch (outcome) {
       case AttemptOutcome.Committed _ -> {
         sizer.committed(gas, Duration.between(attempt.beganAt(), now).minus(attempt.sealWait()));
-        overload.served(xts.size(), now);
+        triedAt = now;
         lateness = attempt.isFull() ? lateness.afterFullBundle() : new Lateness.OnTime();
         xts.forEach(xt -> recordDemand(xt, now.plus(ACTIVE_FOR)));
         // A penalized xT has had the rollups to itself, so even its commit costs the others time.
@@ -259,7 +270,7 @@ final class RollupGroup {
         if (xts.size() > 1) {
           sizer.late(gas);
         }
-        overload.served(0, now);
+        triedAt = now;
         notBefore = attempt.dueAt();
         lateness = new Lateness.Late(cheapestOf(xts));
         penalties.late(xts, now);

@@ -7,12 +7,18 @@ import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.GOOD;
 import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.ASKING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import network.superblock.protocol.queue.CallerName;
+import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WindowXt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,26 +28,61 @@ class BacklogTest {
 
   private static final CallerName HEAVY = new CallerName.IpAddress("192.0.2.1");
   private static final CallerName NEW = new CallerName.IpAddress("192.0.2.2");
+  private static final CallerName APP = new CallerName.ApiKey("app");
+  private static final int SWAP = 600_000;
 
   private final SchedulerScene scene = new SchedulerScene();
 
   @Test
-  void aBurstIsNoOverloadButAStandingQueueIsUntilItHasDrained() {
-    submit(100);
+  void aGroupHasABacklogOnlyWhileItsXtsFillTwoBundles() {
+    submit(10);
+    assertThat(afterBlocks(1)).isEmpty();
 
-    assertThat(afterBlocks(2)).isEmpty();
-    assertThat(afterBlocks(2)).hasSize(1);
-    assertThat(afterBlocks(5)).isEmpty();
+    submit(100);
+    assertThat(afterBlocks(1)).hasSize(1);
+    assertThat(afterBlocks(7)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"19, true, true", "20, false, true", "39, false, true", "40, false, false"})
+  void quotesAreRefusedAtTheCapacityAndSignedXtsAtTwiceThat(int swaps, boolean quote, boolean xt) {
+    var backlog = backlog(callers(swaps, SWAP));
+
+    assertThat(backlog.admitsQuote(NEW)).isEqualTo(quote);
+    assertThat(backlog.admitsAnyQuote(/* isAnonymous= */ true)).isEqualTo(quote);
+    assertThat(backlog.admitsXt(NEW, SWAP)).isEqualTo(xt);
   }
 
   @Test
-  void quotesAreRefusedBeforeSignedXts() {
-    var callers = IntStream.range(0, 24).boxed().collect(toMap(BacklogTest::caller, _ -> 1));
+  void heavyXtsShutOutOtherHeavyXtsFirst() {
+    var backlog = backlog(callers(4, 9_000_000));
 
-    var backlog = new Backlog(new TreeSet<>(List.of(A, B)), 12, callers);
+    assertThat(backlog.admitsXt(NEW, 9_000_000)).isFalse();
+    assertThat(backlog.admitsXt(NEW, SWAP)).isTrue();
+    assertThat(backlog.admitsQuote(NEW)).isTrue();
+  }
 
-    assertThat(new QuoteLimiter().allows(backlog, NEW, scene.now)).isFalse();
-    assertThat(backlog.admitsXt(NEW)).isTrue();
+  @Test
+  void apiKeysLeaveAQuarterOfTheCapacityToAddresses() {
+    var waiting = new HashMap<>(callers(4, SWAP));
+    waiting.put(APP, 20 * SWAP);
+
+    assertThat(backlog(waiting).admitsQuote(APP)).isFalse();
+    assertThat(backlog(waiting).admitsQuote(NEW)).isTrue();
+    waiting.put(HEAVY, SWAP);
+    assertThat(backlog(waiting).admitsQuote(NEW)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 20, 40", "12, 20, 40", "1, 20, 80", "2, 3, 12"})
+  void theCapacityIsTwoBundlesOrFourSecondsAndNeverTiny(int seconds, int bundle, int millions) {
+    var xt = scene.rollups.xt(ASKING, 500_000, A, B);
+    var stored = new WindowXt(xt, 0, Instant.MAX, List.of(), List.of(), NEW, true, 0, true);
+    var xts = Collections.nCopies(100, new PendingXt(stored, scene.now));
+
+    assertThat(Backlog.of(xts, Set.of(), bundle * 1_000_000L, Duration.ofSeconds(seconds)))
+        .map(Backlog::capacity)
+        .contains(millions * 1_000_000);
   }
 
   @Test
@@ -49,57 +90,20 @@ class BacklogTest {
     scene.caller = Optional.of(HEAVY.value());
     submit(200);
 
-    var backlog = afterBlocks(4).getFirst();
+    var backlog = afterBlocks(1).getFirst();
 
-    assertThat(backlog.admitsXt(HEAVY)).isFalse();
-    assertThat(new QuoteLimiter().allows(backlog, NEW, scene.now)).isTrue();
+    assertThat(backlog.admitsXt(HEAVY, SWAP)).isFalse();
+    assertThat(backlog.admitsQuote(NEW)).isTrue();
   }
 
   @Test
   void manyAddressesDoNotShutOutAnApiKey() {
-    submit(100);
+    submit(200);
 
-    var backlog = afterBlocks(4).getFirst();
+    var backlog = afterBlocks(1).getFirst();
 
-    assertThat(new QuoteLimiter().allows(backlog, new CallerName.ApiKey("app"), scene.now))
-        .isTrue();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0, 8", "18, 6", "27, 0"})
-  void quotesStartAtTheRateOfCommitsAndFasterOnlyIfTheBacklogIsShort(int waiting, int perSecond) {
-    var callers = IntStream.range(0, waiting).boxed().collect(toMap(BacklogTest::caller, _ -> 1));
-    var sixCommitsASecond = new Backlog(new TreeSet<>(List.of(A, B)), 18, callers);
-    var limiter = new QuoteLimiter();
-
-    var started =
-        IntStream.range(0, 100)
-            .filter(i ->
-                limiter.tryAcquire(
-                    sixCommitsASecond, caller(100 + i), scene.now.plusMillis(20L * i)));
-
-    assertThat(started.count()).as("in two seconds").isEqualTo(2L * perSecond);
-  }
-
-  @Test
-  void aFewCallersWhoOnlyAskForQuotesShutOutOnlyThemselves() {
-    var backlog = new Backlog(new TreeSet<>(List.of(A, B)), 12, Map.of());
-    var limiter = new QuoteLimiter();
-    var started = 0;
-
-    for (var millis = 0; millis < 6_000; millis += 10) {
-      var now = scene.now.plusMillis(millis);
-      started += limiter.tryAcquire(backlog, caller(millis / 10 % 4), now) ? 1 : 0;
-      if (millis >= 2_000) {
-        assertThat(limiter.allows(backlog, NEW, now)).as("after %d ms", millis).isTrue();
-      }
-    }
-
-    assertThat(started).as("of 600").isLessThan(72);
-  }
-
-  private static CallerName caller(int number) {
-    return new CallerName.IpAddress("198.51.100." + number);
+    assertThat(backlog.admitsQuote(NEW)).isFalse();
+    assertThat(backlog.admitsQuote(APP)).isTrue();
   }
 
   @Test
@@ -116,6 +120,16 @@ class BacklogTest {
     IntStream.range(0, 100).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B, 7));
 
     assertThat(afterBlocks(4)).isEmpty();
+  }
+
+  private static Backlog backlog(Map<CallerName, Integer> waiting) {
+    return new Backlog(new TreeSet<>(List.of(A, B)), 20 * SWAP, waiting);
+  }
+
+  private static Map<CallerName, Integer> callers(int count, int gasOfEach) {
+    return IntStream.range(0, count)
+        .boxed()
+        .collect(toMap(i -> new CallerName.IpAddress("198.51.100." + i), _ -> gasOfEach));
   }
 
   private void submit(int count) {
