@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import network.superblock.api.ApiJson;
+import network.superblock.api.xt.QuoteRefusal;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.XtSubmission;
@@ -61,7 +62,7 @@ class ReplicasIT {
     try (var publisher = new TestPublisher(network)) {
       bothAdmitAndOneOffers(publisher, one, other);
       aSubmissionWaitsAtTheOther(publisher, RunningService.of(second).raw());
-      theOtherRefusesWhileTheLeaderReportsAnOverload(publisher, first, other);
+      theOtherRefusesWhileTheLeaderReportsAnOverload(publisher, first, second);
       var waiting = offersAreOpenWhenTheLeaderStops(publisher, first, one, other);
       theOtherTakesOver(publisher, other, waiting);
       var left = offersAreOpenWhenTheLastOneStops(publisher, second, other);
@@ -115,7 +116,10 @@ class ReplicasIT {
   }
 
   private void theOtherRefusesWhileTheLeaderReportsAnOverload(
-      TestPublisher publisher, ConfigurableApplicationContext leading, SuperblockClient other) {
+      TestPublisher publisher,
+      ConfigurableApplicationContext leading,
+      ConfigurableApplicationContext following) {
+    var other = clientOf(following);
     var group = new TreeSet<>(List.of(A, C));
     var backlog = new Backlog(group, 1, Map.of(new CallerName.IpAddress("127.0.0.1"), 4));
     var held = new Wallet(33).xt(A, C);
@@ -132,6 +136,8 @@ class ReplicasIT {
     });
 
     assertThat(isOverloaded(() -> other.xts().prepare(calls))).isTrue();
+    var refused = RunningService.of(following).raw().post("/api/v1/xts/prepare", calls);
+    assertThat(refused.header(QuoteRefusal.HEADER)).contains("addresses");
     for (var refusals = 0; refusals < 30; refusals++) {
       assertThatThrownBy(() -> other.xts().submit(late))
           .isInstanceOfSatisfying(

@@ -7,6 +7,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.QuoteRefusal;
 import network.superblock.api.xt.SimulationReport;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtSubmission;
@@ -110,11 +111,24 @@ class SimulationController implements DeclaresProblems {
           case "ethers" -> PreparedXt.Format.ETHERS;
           default -> throw ProblemType.INVALID_PARAMETER.exception("format is standard or ethers");
         };
+    var caller = Caller.of(exchange).name();
     return preparer
-        .prepare(Caller.of(exchange).name(), body, wanted, checkFunds, simulate)
+        .prepare(caller, body, wanted, checkFunds, simulate)
+        .doOnError(
+            e ->
+                e instanceof SimulationException it
+                    && it.kind() == SimulationException.Kind.OVERLOADED,
+            _ -> markIfGeneral(QuoteRefusal.of(body, caller.isAnonymous()), exchange))
         .onErrorMap(XtPreparer.RefusedException.class, e -> refused(e.refusal()))
         .doOnNext(xt -> meters.simulated(outcomeOf(xt)))
         .transform(this::explained);
+  }
+
+  /** Lets the console repeat a refusal, if even a caller without an xT in flight would get it. */
+  private void markIfGeneral(QuoteRefusal refusal, ServerWebExchange exchange) {
+    if (!overload.current().admitsAnyQuote(refusal.chains(), refusal.isAnonymous())) {
+      exchange.getResponse().getHeaders().set(QuoteRefusal.HEADER, refusal.callers());
+    }
   }
 
   private static String outcomeOf(PreparedXt xt) {

@@ -1,0 +1,74 @@
+package network.superblock.console;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.time.Duration;
+import network.superblock.api.ApiJson;
+import network.superblock.api.xt.QuoteRefusal;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.service.http.ProblemType;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.stereotype.Component;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+import reactor.core.publisher.Mono;
+import tools.jackson.core.JacksonException;
+
+/**
+ * Briefly repeats the queue's refusal of a quote for all similar requests, so that most refusals of
+ * a rush never reach the queue. It runs after {@code Admission}, which lets it read the body again.
+ * Signed requests always pass, because only their service knows whether it already has them.
+ */
+@Component
+final class RepeatedRefusals implements WebFilter {
+
+  /** This is far less than the time in which the rollups work off a full backlog. */
+  private static final Duration LIFETIME = Duration.ofMillis(250);
+
+  private static final String DETAIL =
+      "The queue gives no quotes for these rollups now. Back off and retry";
+
+  private final Cache<QuoteRefusal, Boolean> recent =
+      Caffeine.newBuilder().expireAfterWrite(LIFETIME).maximumSize(1_000).build();
+
+  @Override
+  public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+    var request = exchange.getRequest();
+    if (!request.getMethod().equals(HttpMethod.POST)
+        || !request.getPath().value().equals("/api/v1/xts/prepare")) {
+      return chain.filter(exchange);
+    }
+    exchange.getResponse().beforeCommit(() -> remember(exchange));
+    // Leave the body unparsed while there is no refusal to repeat.
+    var isRefused =
+        recent.asMap().keySet().iterator().hasNext()
+            ? refusalOf(exchange).filter(recent.asMap()::containsKey).hasElement()
+            : Mono.just(false);
+    return isRefused.flatMap(
+        it -> it ? Mono.error(ProblemType.OVERLOADED.exception(DETAIL)) : chain.filter(exchange));
+  }
+
+  private Mono<Void> remember(ServerWebExchange exchange) {
+    var callers = exchange.getResponse().getHeaders().remove(QuoteRefusal.HEADER);
+    // Only the queue knows whether a request with a key counts as that key's.
+    return callers == null
+        ? Mono.empty()
+        : refusalOf(exchange)
+            .filter(refusal -> callers.contains(refusal.callers()))
+            .doOnNext(refusal -> recent.put(refusal, true))
+            .then();
+  }
+
+  /** Returns the refusal that would cover a request, or nothing if its body is malformed. */
+  private static Mono<QuoteRefusal> refusalOf(ServerWebExchange exchange) {
+    var request = exchange.getRequest();
+    var isAnonymous = !request.getHeaders().containsHeader(HttpHeaders.AUTHORIZATION);
+    return DataBufferUtils.join(request.getBody())
+        .mapNotNull(body -> ApiJson.MAPPER.readValue(body.asInputStream(true), UnsignedXt.class))
+        .map(xt -> QuoteRefusal.of(xt, isAnonymous))
+        .onErrorComplete(JacksonException.class);
+  }
+}
