@@ -7,15 +7,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.client.ReusableQuote;
 import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.Permit2;
 import network.superblock.contracts.TokenContract;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
@@ -23,6 +29,8 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.market.Permits;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,6 +70,85 @@ class RoundTripsIT {
 
     assertAtMost(
         new Work(5, 24), () -> assertThat(client.xts().prepare(calls).wouldCommit()).isTrue());
+  }
+
+  @Test
+  void aReusedQuote() {
+    var transfer = TokenContract.crosschainTransfer(B, USER, BigInteger.ONE);
+    var calls = UnsignedXt.of(A, UnsignedCall.of(USER, TOKEN, transfer));
+    var quote = new ReusableQuote(client);
+    quote.simulate(calls);
+
+    assertAtMost(new Work(0, 6), () -> assertThat(quote.prepare(calls).wouldCommit()).isTrue());
+  }
+
+  @Test
+  void anOrderWithAQuoteIsNotSimulated() {
+    var token = new TokenPair(network, Accounts.user(4), TokenPair.SUPPLY);
+    var user = token.newUser(500);
+    token.relay(token.order(user, 0, 1, 1));
+    var quote = token.quoteOrder(user);
+    var nonces = new AtomicLong();
+    // The relayer simulates all orders of a caller whose xT has just failed in another test.
+    var app = client.withApiKey("an app with quotes");
+
+    assertSimulations(
+        0,
+        () -> {
+          var order = token.laterOrder(user, nonces.incrementAndGet(), 2, 2, quote);
+          network.waitFor(app.relay(order), StatusName.INCLUDED);
+        });
+    assertThat(token.balance(B, user.address())).isEqualTo(1 + 2 * nonces.get());
+  }
+
+  @Test
+  void theQuotedFeeOfAnOrderCoversAnXtWithoutASimulation() {
+    var user = Accounts.user(4);
+    var allowance = TokenContract.approve(Permit2.ADDRESS, BigInteger.TEN.pow(24));
+    var _ = user.transact(client.rollup(A), Optional.of(TOKEN), allowance, 100_000);
+    var transfer = TokenPair.transferTo(B, USER, 1);
+    var app = client.withApiKey("an app that pays fees");
+    var terms = app.relayer().terms();
+    var quote =
+        app.relayer()
+            .quote(new UnsignedOrder(A, USER, TOKEN, BigInteger.ONE, TOKEN, transfer, null));
+    var spent = new Permit2.TokenPermissions(TOKEN, quote.fee().add(BigInteger.ONE));
+    var order =
+        new OrdersContract.Order(
+            TOKEN, transfer, USER, B, TOKEN, BigInteger.ONE, terms.address(), quote.fee());
+    var nonces = new AtomicLong(1L << 40);
+
+    assertThat(quote.fee()).isPositive();
+    assertSimulations(
+        0,
+        () -> {
+          var permit =
+              new Permit2.Permit(
+                  spent,
+                  BigInteger.valueOf(nonces.incrementAndGet()),
+                  BigInteger.valueOf(Integer.MAX_VALUE));
+          var signed = Permits.order(user.signingKey(), A, terms.orders(), permit, order);
+          network.waitFor(app.relay(signed.withQuote(quote.quote())), StatusName.INCLUDED);
+        });
+  }
+
+  @Test
+  void aSponsoredTransactionIsSimulatedOnlyForItsEstimate() {
+    var token = new TokenPair(network, Accounts.user(4), TokenPair.SUPPLY);
+    var user = token.newWallet(500);
+    var wallet = new NodeClient(client.walletRpcUrl(A));
+    var transfer = TokenPair.transferTo(B, user.address(), 1);
+    var nonces = new AtomicLong();
+
+    assertSimulations(
+        5,
+        () -> {
+          var gas = wallet.estimate(user.address(), token.on(A), transfer);
+          var nonce = nonces.getAndIncrement();
+          wallet.send(user.sign(A, nonce, Optional.of(token.on(A)), transfer, gas));
+          Await.within(LIMIT).until(() -> token.balance(B, user.address()), it -> it > nonce);
+          Await.within(LIMIT).until(() -> wallet.minedNonce(user.address()), it -> it > nonce);
+        });
   }
 
   @Test
@@ -115,6 +202,10 @@ class RoundTripsIT {
   private long statementsOfTheQueue() {
     var metrics = new RunningService(network.devnet().endpoints().xtQueueService()).prometheus();
     return sum(metrics.lines().toList(), "spring_data_repository_invocations_seconds_count.*");
+  }
+
+  private void assertSimulations(long count, Runnable request) {
+    assertAtMost(new Work(count, Long.MAX_VALUE), request);
   }
 
   /**

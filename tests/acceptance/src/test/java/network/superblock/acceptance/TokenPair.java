@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.UUID;
 import network.superblock.api.ApiJson;
 import network.superblock.api.order.SignedOrder;
+import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.XtQuote;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
 import network.superblock.contracts.TokenContract;
@@ -196,6 +198,19 @@ public final class TokenPair {
     var approval =
         new SignedOrder.Approval(BigInteger.valueOf(SUPPLY), deadline, approval(user), null);
     return new SignedOrder(A, user.address(), permit, order, sign(user, typedData), approval);
+  }
+
+  /** Has the relayer quote a user's {@link #order}, for later orders of any user and amount. */
+  XtQuote quoteOrder(DevKey user) {
+    var transfer = transferTo(B, user.address(), 1);
+    var order = new UnsignedOrder(A, user.address(), on(A), BigInteger.ONE, on(A), transfer, null);
+    return requireNonNull(network.console().relayer().quote(order).quote());
+  }
+
+  /** Signs an {@link #order} that carries a quote, for a user who has allowed Permit2 already. */
+  SignedOrder laterOrder(DevKey user, long nonce, long amount, long atLeastOnB, XtQuote quote) {
+    var it = order(user, nonce, amount, atLeastOnB);
+    return new SignedOrder(A, it.user(), it.permit(), it.order(), it.signature(), null, quote);
   }
 
   /** Posts an order to the relayer, and waits until both rollups have mined its xT. */
