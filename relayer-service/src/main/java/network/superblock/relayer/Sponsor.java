@@ -131,11 +131,12 @@ final class Sponsor {
   }
 
   /**
-   * Simulates a cross-rollup call, and returns its xT's legs. The call ends the first leg. Returns
-   * empty if the call reaches no other rollup on the newest state.
+   * Simulates a cross-rollup call, and returns the results of its xT's legs. The call ends the
+   * first leg. Returns empty if the call reaches no other rollup on the newest state.
    */
   Optional<List<PreparedLeg>> quote(String caller, ChainId home, UnsignedCall call) {
-    return simulate(caller, home, call).map(PreparedXt::legs);
+    return limited(() -> ask(() -> network.xts().predictFor(caller, xtOf(home, call))))
+        .map(PreparedXt::legs);
   }
 
   /**
@@ -143,7 +144,7 @@ final class Sponsor {
    * sends the call right away, it is not simulated again.
    */
   Optional<Long> estimate(String caller, ChainId home, UnsignedCall call) {
-    return simulate(caller, home, call)
+    return limited(() -> prepare(caller, xtOf(home, call)))
         .map(prepared -> {
           var gas = gasOf(requireNonNull(prepared.legs())).estimate();
           Optional.ofNullable(prepared.quote())
@@ -152,11 +153,9 @@ final class Sponsor {
         });
   }
 
-  private Optional<PreparedXt> simulate(String caller, ChainId home, UnsignedCall call) {
-    var xt =
-        new UnsignedXt(
-            List.of(new UnsignedLeg(home, List.of(call))), null, keys.addresses().getFirst());
-    return limited(() -> prepare(caller, xt));
+  private UnsignedXt xtOf(ChainId home, UnsignedCall call) {
+    return new UnsignedXt(
+        List.of(new UnsignedLeg(home, List.of(call))), null, keys.addresses().getFirst());
   }
 
   /** Returns the valid gas limits of a sponsored transaction with these simulated legs. */
@@ -273,8 +272,13 @@ final class Sponsor {
 
   /** Has the queue simulate an xT. Returns empty if its calls reach only one rollup. */
   private Optional<PreparedXt> prepare(String caller, UnsignedXt calls) {
+    return ask(() -> Preparation.of(network, caller, /* checkFunds= */ false, calls));
+  }
+
+  /** Makes a request as {@link #prepare} does, and converts its failures for the wallet. */
+  private static Optional<PreparedXt> ask(Supplier<PreparedXt> request) {
     try {
-      var prepared = Preparation.of(network, caller, /* checkFunds= */ false, calls);
+      var prepared = request.get();
       if (!prepared.wouldCommit()) {
         throw failureOf(requireNonNull(prepared.reason()));
       }

@@ -24,6 +24,7 @@ import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.api.xt.XtQuote;
+import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.XtSigner;
 import network.superblock.contracts.BridgeContract;
@@ -160,6 +161,28 @@ class PreparationIT {
     scene.submit(xt);
     scene.awaitOffer(xt.id());
     assertThat(onA.singleRounds()).isEqualTo(rounds);
+  }
+
+  @Test
+  void resultsAloneTakeOneSimulationOfEachLegAndNoFunds() {
+    onA.knowsSenders(0, 0);
+    onA.measures(_ -> accessing(new MailboxAccess.Written(CALL), USED));
+    onB.measures(_ -> accessing(new MailboxAccess.Consumed(CALL), USED + 1));
+
+    var predicted = scene.client.xts().predictFor("203.0.113.7", request(List.of(call), call));
+
+    assertThat(predicted.wouldCommit()).isTrue();
+    assertThat(predicted.binding()).isNull();
+    assertThat(predicted.legs())
+        .allMatch(leg -> leg.transactions().isEmpty())
+        .extracting(leg -> leg.results().getFirst().gasUsed())
+        .containsExactly(USED, USED + 1);
+    assertThat(List.of(onA, onB)).allMatch(it -> it.singleRounds() == 1);
+
+    onB.measures(_ -> REVERTED);
+    assertThat(scene.client.xts().predictFor("203.0.113.7", request(List.of(call), call)).reason())
+        .extracting(XtReason::cause)
+        .isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
   }
 
   @Test

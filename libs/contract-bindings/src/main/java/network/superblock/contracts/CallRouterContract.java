@@ -26,6 +26,8 @@ public final class CallRouterContract {
   /** The selector of the function through which a proxy makes a view call to another rollup. */
   public static final Bytes LOOK_UP = CALL_ROUTER.selector("lookUp");
 
+  private static final Bytes VIEW_MISSING = Abi.selector("ViewMissing(bytes)");
+
   /** Caches the call router's address by mailbox, because deriving it hashes the bytecode. */
   private static final Map<Address, Address> BY_MAILBOX = new ConcurrentHashMap<>();
 
@@ -72,6 +74,11 @@ public final class CallRouterContract {
     return CALL_ROUTER.isCallOf("probeWrite", input);
   }
 
+  /** Encodes a call of a contract on another rollup. {@code caller} must be its sender. */
+  public static Bytes forward(ChainId chain, Address target, Address caller, Bytes data) {
+    return CALL_ROUTER.call("forward", chain, target, caller, data);
+  }
+
   /** Returns whether the calldata makes a cross-rollup call that awaits a result. */
   public static boolean isForward(Bytes input) {
     return CALL_ROUTER.isCallOf("forward", input);
@@ -94,8 +101,11 @@ public final class CallRouterContract {
 
   /** Returns true if the calldata runs view functions for another rollup or reads such results. */
   public static boolean fetchesViews(Bytes input) {
-    return CALL_ROUTER.isCallOf("runViews", input)
-        || CALL_ROUTER.isCallOf("readViewResults", input);
+    return CALL_ROUTER.isCallOf("runViews", input) || isReadViewResults(input);
+  }
+
+  public static boolean isReadViewResults(Bytes input) {
+    return CALL_ROUTER.isCallOf("readViewResults", input);
   }
 
   /**
@@ -112,7 +122,7 @@ public final class CallRouterContract {
    * failures in its own result.
    */
   public static List<ViewRequest> missingViewsIn(Bytes data) {
-    var head = Abi.selector("ViewMissing(bytes)").concat(Abi.encode((long) AbiWord.SIZE));
+    var head = VIEW_MISSING.concat(Abi.encode((long) AbiWord.SIZE));
     var found = new ArrayList<ViewRequest>();
     for (var at = 0; at + head.size() <= data.size(); at++) {
       if (data.get(at) == head.get(0) && data.slice(at, at + head.size()).equals(head)) {
@@ -121,6 +131,11 @@ public final class CallRouterContract {
       }
     }
     return found;
+  }
+
+  /** Encodes the error with which the router requests a view's result. */
+  public static Bytes viewMissing(ViewRequest request) {
+    return VIEW_MISSING.concat(Abi.encode(request.encoded()));
   }
 
   private static Optional<ViewRequest> viewRequestIn(Bytes arguments) {

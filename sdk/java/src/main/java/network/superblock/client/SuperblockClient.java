@@ -29,10 +29,7 @@ import okhttp3.Interceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.util.function.SingletonSupplier;
-import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
-import org.springframework.web.service.annotation.PostExchange;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 import org.springframework.web.util.UriComponentsBuilder;
 import reactor.core.publisher.Flux;
@@ -55,13 +52,6 @@ public final class SuperblockClient {
   interface ConsoleApi {
     @GetExchange("/api/v1/network")
     NetworkReport network();
-  }
-
-  /** The queue's submission, which waits for the status {@code wait} unless that is null. */
-  interface SubmissionApi {
-    @PostExchange("/api/v1/xts")
-    SubmissionReport submit(
-        @RequestBody XtSubmission xt, @RequestParam(required = false) @Nullable StatusName wait);
   }
 
   private final URI url;
@@ -143,6 +133,15 @@ public final class SuperblockClient {
    * does not pass the key on to the rollup.
    */
   public NodeClient rollup(ChainId rollup) {
+    return nodeAt(rpcUrl(rollup));
+  }
+
+  /** Returns a client of {@link #walletRpcUrl}, with this client's limits and API key. */
+  public NodeClient wallet(ChainId rollup) {
+    return nodeAt(walletRpcUrl(rollup));
+  }
+
+  private NodeClient nodeAt(URI rpc) {
     Interceptor withKey =
         call -> {
           var request = call.request().newBuilder();
@@ -152,7 +151,7 @@ public final class SuperblockClient {
           return call.proceed(request.build());
         };
     return new NodeClient(
-        new JsonRpcClient(rpcUrl(rollup), timeout, maxResponseBytes, CallGuard.NONE, withKey));
+        new JsonRpcClient(rpc, timeout, maxResponseBytes, CallGuard.NONE, withKey));
   }
 
   /** Asks the network for its name, its services and its rollups. */
@@ -273,9 +272,7 @@ public final class SuperblockClient {
     var retries = new Retries(timeout);
     // Do not wait again after a lost response, because a proxy may have cut the wait short.
     Submission.Request<SubmissionReport> request =
-        isInDoubt ->
-            api(SubmissionApi.class)
-                .submit(body, !isInDoubt && outlastsWait(retries) ? goal : null);
+        isInDoubt -> xts().submit(body, !isInDoubt && outlastsWait(retries) ? goal : null);
     var report =
         new Submission<>(request, retries, this.timeout).post(xt.id(), /* wasPosted= */ false);
     var timeline = report.timeline();

@@ -9,6 +9,7 @@ import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.SignedCancellation;
 import network.superblock.api.xt.SimulationReport;
 import network.superblock.api.xt.StatusResponse;
+import network.superblock.api.xt.SubmissionReport;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
@@ -64,6 +65,14 @@ public interface XtApi {
   ResponseEntity<StatusResponse> submit(@RequestBody XtSubmission xt);
 
   /**
+   * Submits a signed xT with one request, which waits some seconds for the status {@code wait}
+   * unless that is null. {@link SuperblockClient#submitAndWait} also retries and keeps waiting.
+   */
+  @PostExchange("/xts")
+  SubmissionReport submit(
+      @RequestBody XtSubmission xt, @RequestParam(required = false) @Nullable StatusName wait);
+
+  /**
    * Prepares an xT for a relayer's client. The queue attributes the request to that client only if
    * the API key has the role {@code relay}.
    *
@@ -75,6 +84,14 @@ public interface XtApi {
       @RequestHeader(RelayHeaders.CALLER) String caller,
       @RequestParam boolean checkFunds,
       @RequestBody UnsignedXt calls);
+
+  /**
+   * Simulates calls for a relayer's client as {@link #prepareFor} does, and returns only their
+   * results. A queue of the previous release prepares them in full.
+   */
+  @PostExchange("/xts/prepare?resultsOnly=true&checkFunds=false")
+  PreparedXt predictFor(
+      @RequestHeader(RelayHeaders.CALLER) String caller, @RequestBody UnsignedXt calls);
 
   /**
    * Submits an xT as a relayer, on behalf of another HTTP caller.

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.contracts.CallRouterContract;
@@ -40,9 +41,6 @@ class CaughtRevertsIT {
   private static final DevKey OWNER = Accounts.user(7);
   private static final Address ROUTER = CallRouterContract.address(ChainSetup.ON_ROLLUPS.mailbox());
 
-  /** The code of a feed that returns its input, or reverts with it if that is 13. */
-  private static final String FEED = "5f35600d8114600f575f5260205ff35b5f5260205ffd";
-
   /**
    * The code of a reader. It passes its second word to the address in its first word, and logs and
    * returns the result, or zero if the call fails. The parameter holds the end of that call.
@@ -52,8 +50,7 @@ class CaughtRevertsIT {
   private final TestDevnet network;
   private final TokenPair token;
   private final NodeClient wallet;
-  private final Address feed;
-  private final Address proxy;
+  private final RemoteFeed feed;
   private final Address byView;
   private final Address byCall;
 
@@ -61,12 +58,9 @@ class CaughtRevertsIT {
     this.network = network;
     this.token = new TokenPair(network, OWNER, 500);
     this.wallet = new NodeClient(network.console().walletRpcUrl(A));
-    this.feed = token.deployCode(B, FEED);
+    this.feed = RemoteFeed.deploy(network, token, OWNER);
     this.byView = token.deployCode(A, READER.formatted("5f355afa"));
     this.byCall = token.deployCode(A, READER.formatted("5f5f355af1"));
-    this.proxy = wallet.read(ROUTER, CallRouterContract.proxyOf(B, feed));
-    var creation = call("createProxy(uint256,address)", B.value(), feed);
-    OWNER.transact(network.console().rollup(A), Optional.of(ROUTER), creation, 300_000);
   }
 
   @Test
@@ -98,7 +92,7 @@ class CaughtRevertsIT {
     var user = token.newWallet(1);
     var nonce = 0;
     for (var reader : List.of(byCall, byView)) {
-      var read = read(reader, 2000);
+      var read = feed.read(reader, 2000);
       var request =
           Map.of(
               "from",
@@ -119,28 +113,39 @@ class CaughtRevertsIT {
 
   @Test
   void ofABatchOfViewsOnlyTheOneThatRevertsFails() {
-    var batch = Multicall3.aggregate3(List.of(read(byView, 4), read(byView, 13), read(byView, 5)));
-    var request = Map.of("to", Multicall3.ADDRESS.toString(), "data", batch.toString());
+    for (var reader : List.of(feed.reader(), byView)) {
+      var request = feed.batch(reader, 4, 13, 5);
+
+      var output = Bytes.fromHex(wallet.call("eth_call", request, "latest").asString());
+
+      assertThat(Multicall3.resultsIn(output))
+          .containsExactly(
+              new Multicall3.Result(true, word(4)),
+              new Multicall3.Result(false, word(13)),
+              new Multicall3.Result(true, word(5)));
+      assertThatThrownBy(() -> wallet.call("eth_estimateGas", request))
+          .hasMessageContaining(word(13).toString());
+    }
+  }
+
+  /** The errors of eight missing views do not fit into the revert data of one simulation. */
+  @Test
+  void aBatchGetsAsManyViewsAsAnXtMayHave() {
+    var request = feed.batch(feed.reader(), 1, 2, 3, 4, 5, 6, 7, 8);
 
     var output = Bytes.fromHex(wallet.call("eth_call", request, "latest").asString());
 
     assertThat(Multicall3.resultsIn(output))
-        .containsExactly(
-            new Multicall3.Result(true, word(4)),
-            new Multicall3.Result(false, word(13)),
-            new Multicall3.Result(true, word(5)));
-    assertThatThrownBy(() -> wallet.call("eth_estimateGas", request))
-        .hasMessageContaining(word(13).toString());
+        .containsExactlyElementsOf(
+            LongStream.rangeClosed(1, 8)
+                .mapToObj(it -> new Multicall3.Result(true, word(it)))
+                .toList());
   }
 
   private Bytes readAndPost(Address reader) {
-    var post = call("post(uint256,address,bytes)", B.value(), feed, word(1));
+    var post = call("post(uint256,address,bytes)", B.value(), feed.address(), word(1));
     return Multicall3.aggregate3(
-        List.of(read(reader, 2000), new Multicall3.Call(ROUTER, false, post)));
-  }
-
-  private Multicall3.Call read(Address reader, long number) {
-    return new Multicall3.Call(reader, true, AbiWord.of(proxy).bytes().concat(word(number)));
+        List.of(feed.read(reader, 2000), new Multicall3.Call(ROUTER, false, post)));
   }
 
   private List<Bytes> loggedBy(Address reader, Hash32 transaction) {

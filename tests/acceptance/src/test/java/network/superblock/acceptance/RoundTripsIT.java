@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -164,6 +165,20 @@ class RoundTripsIT {
     network.finalized(client.send(first, signer));
 
     assertAtMost(new Work(5, 32), () -> client.relayer().quote(order));
+  }
+
+  @Test
+  void crossRollupViews() {
+    var owner = Accounts.user(4);
+    var feed = RemoteFeed.deploy(network, new TokenPair(network, owner, 500), owner);
+    var wallet = client.wallet(A);
+    var one =
+        Map.of(
+            "to", feed.reader().toString(), "data", feed.read(feed.reader(), 4).data().toString());
+
+    assertAtMost(new Work(3, 9), () -> wallet.call("eth_call", one, "latest"));
+    assertSimulations(
+        3, () -> wallet.call("eth_call", feed.batch(feed.reader(), 4, 5, 6), "latest"));
   }
 
   @Test

@@ -97,13 +97,15 @@ class SimulationController implements DeclaresProblems {
               + " ethers needs format=ethers. With serveFrom, it adds the legs of the rollups that"
               + " the calls reach through the router. With checkFunds=false the senders need no ether"
               + " for gas. Calls that carry the quote of an earlier response are not simulated if they"
-              + " have its shape, unless simulate=true.")
+              + " have its shape, unless simulate=true. With resultsOnly=true, the calls are always"
+              + " simulated, and the response has only their results, without transactions or fees.")
   Mono<PreparedXt> prepare(
       @RequestBody UnsignedXt body,
       @Schema(allowableValues = {"standard", "ethers"}) @RequestParam(defaultValue = "standard")
           String format,
       @RequestParam(defaultValue = "true") boolean checkFunds,
       @RequestParam(defaultValue = "false") boolean simulate,
+      @RequestParam(defaultValue = "false") boolean resultsOnly,
       ServerWebExchange exchange) {
     var wanted =
         switch (format) {
@@ -112,8 +114,11 @@ class SimulationController implements DeclaresProblems {
           default -> throw ProblemType.INVALID_PARAMETER.exception("format is standard or ethers");
         };
     var caller = Caller.of(exchange).name();
-    return preparer
-        .prepare(caller, body, wanted, checkFunds, simulate)
+    var prepared =
+        resultsOnly
+            ? preparer.predict(caller, body)
+            : preparer.prepare(caller, body, wanted, checkFunds, simulate);
+    return prepared
         .doOnError(
             e ->
                 e instanceof SimulationException it

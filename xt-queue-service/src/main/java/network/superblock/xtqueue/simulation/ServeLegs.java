@@ -202,6 +202,11 @@ final class ServeLegs implements Simulation.Legs {
         askedMore = true;
       }
     }
+    if (askedMore) {
+      // A call that only makes views emits no mailbox event. It needs no trace for that, because
+      // the second run reveals a hidden read.
+      planner.assumeNoReads(requester, legOn(requester).calls().size());
+    }
     return askedMore;
   }
 

@@ -31,10 +31,12 @@ import network.superblock.api.xt.XtSubmission;
 import network.superblock.api.xt.XtTrace;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.postgres.JsonRows;
@@ -99,6 +101,11 @@ public final class XtPreparer {
   private record Plan(Simulation simulation, Planner planner, ServeLegs legs) {
     Optional<XtReason> reason() {
       return legs.objection(planner).map(XtReasons::of);
+    }
+
+    PreparedLeg resultsOf(ChainId chain) {
+      var results = planner.lastResultOf(chain).transactions().stream();
+      return new PreparedLeg(chain, List.of(), results.map(it -> reportOf(it, Wei.ZERO)).toList());
     }
 
     Mono<LegPreparation.Outcome> measure(UnsignedLeg leg) {
@@ -168,13 +175,32 @@ public final class XtPreparer {
           .switchIfEmpty(prepare(caller, xt.withQuote(null), format, checksFunds, simulates));
     }
     return withPlan(
+        caller, xt, checksFunds, unlessRefused(plan -> complete(xt, plan, format, checksFunds)));
+  }
+
+  /**
+   * Simulates calls as {@link #prepare} does, but returns only their results. That saves the search
+   * for gas limits and the reads of nonces and balances.
+   */
+  public Mono<PreparedXt> predict(CallerName caller, UnsignedXt xt) {
+    return withPlan(
         caller,
         xt,
-        checksFunds,
-        plan ->
-            plan.reason()
-                .map(reason -> withFailedCall(plan, reason).map(PreparedXt::refused))
-                .orElseGet(() -> complete(xt, plan, format, checksFunds)));
+        /* checksFunds= */ false,
+        unlessRefused(plan -> Mono.just(resultsOf(xt, plan))));
+  }
+
+  private Function<Plan, Mono<PreparedXt>> unlessRefused(Function<Plan, Mono<PreparedXt>> work) {
+    return plan ->
+        plan.reason()
+            .map(reason -> withFailedCall(plan, reason).map(PreparedXt::refused))
+            .orElseGet(() -> work.apply(plan));
+  }
+
+  private PreparedXt resultsOf(UnsignedXt xt, Plan plan) {
+    var legs = plan.legs().all();
+    requireAdmissible(legs, deadlineOf(xt, LIFETIME), /* mayGrow= */ false);
+    return PreparedXt.resultsOnly(legs.stream().map(leg -> plan.resultsOf(leg.chainId())).toList());
   }
 
   private boolean hasOnlyActiveRollups(XtQuote quote) {
@@ -437,16 +463,17 @@ public final class XtPreparer {
                     chain, each.sender(), binding.attachTo(each.body(), mailbox), format));
     var results =
         IntStream.range(0, leg.results().size())
-            .mapToObj(i -> {
-              var each = leg.results().get(i);
-              return new PreparedXt.PredictedResult(
-                  each.gasUsed(),
-                  leg.l1Fees().get(i).amount().toString(),
-                  each.returnData(),
-                  LegReports.of(each.logs()),
-                  each.cut());
-            });
+            .mapToObj(i -> reportOf(leg.results().get(i), leg.l1Fees().get(i)));
     return new PreparedLeg(chain, transactions.toList(), results.toList());
+  }
+
+  private static PreparedXt.PredictedResult reportOf(SimulatedLeg.CallResult result, Wei l1Fee) {
+    return new PreparedXt.PredictedResult(
+        result.gasUsed(),
+        l1Fee.amount().toString(),
+        result.returnData(),
+        LegReports.of(result.logs()),
+        result.cut());
   }
 
   private Instant deadlineOf(UnsignedXt xt, Duration lifetime) {

@@ -149,6 +149,11 @@ public record PreparedXt(
     return new PreparedXt(false, reason, null, null, null, null, null);
   }
 
+  /** Returns a response that has the calls' results, but nothing to sign. */
+  public static PreparedXt resultsOnly(List<PreparedLeg> legs) {
+    return new PreparedXt(true, null, null, legs, null, null, null);
+  }
+
   /** Returns whether the xT was prepared from a quote, without a simulation. */
   public boolean reusesQuote() {
     return Boolean.TRUE.equals(reused);

@@ -107,6 +107,19 @@ final class CaughtReverts {
             summary.failed() ? CallSummary.refusal(EXECUTION_FAILED, "", output) : refusal(output));
   }
 
+  /**
+   * Returns a refusal if a transaction returns the errors that request views, as Multicall3 does.
+   * Its revert data has as many of them as fit, whereas a trace finds only the first.
+   */
+  static Optional<VoteRefusal> returnedViewsIn(CallSummary summary) {
+    return CallRouterContract.missingViewsIn(summary.output()).stream()
+        .distinct()
+        .limit(CallRouterContract.MAX_VIEW_REQUESTS)
+        .map(CallRouterContract::viewMissing)
+        .reduce(Bytes::concat)
+        .map(UNNAMED::withRevertData);
+  }
+
   private static boolean requestsView(Bytes output) {
     return !CallRouterContract.missingViewsIn(output).isEmpty();
   }

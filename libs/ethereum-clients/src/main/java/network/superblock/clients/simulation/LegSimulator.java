@@ -17,6 +17,7 @@ import network.superblock.clients.execution.TracedTransaction;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.BlockSimulation.Call;
 import network.superblock.clients.execution.rpc.CodeLookup;
+import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.MailboxView;
 import network.superblock.ethereum.Address;
@@ -51,10 +52,10 @@ import network.superblock.service.simulation.SimulateLegRequest;
  */
 public final class LegSimulator {
 
-  /** The gas of a token call in an untraced leg. A call that needs half of it is traced instead. */
-  private static final long TOKEN_CALL_GAS = 250_000;
+  /** The gas of a setup call in an untraced leg. A call that needs half of it is traced instead. */
+  private static final long SETUP_CALL_GAS = 250_000;
 
-  private static final int MAX_TOKEN_CALLS = 2;
+  private static final int MAX_SETUP_CALLS = 2;
 
   /** Whether a transaction could be included in a block after those already simulated. */
   private sealed interface Validity {}
@@ -114,17 +115,17 @@ public final class LegSimulator {
 
   /**
    * Simulates the leg in one request, if it is a single transaction or a single call behind a few
-   * token calls. Returns empty if the leg must be traced.
+   * setup calls. Returns empty if the leg must be traced.
    */
   private Optional<SimulatedLeg> untraced() {
-    var tokenCalls = SimulateLegRequest.countLeadingTokenCalls(leg.calls());
-    if (round.traced() || leg.size() > tokenCalls + 1 || tokenCalls > MAX_TOKEN_CALLS) {
+    var setupCalls = countSetupCalls();
+    if (round.traced() || leg.size() > setupCalls + 1 || setupCalls > MAX_SETUP_CALLS) {
       return Optional.empty();
     }
     var calls = new ArrayList<>(List.of(begin()));
     for (var index = 0; index < leg.size(); index++) {
       var gas =
-          index < tokenCalls ? TOKEN_CALL_GAS : LegBudget.GAS_LIMITS - tokenCalls * TOKEN_CALL_GAS;
+          index < setupCalls ? SETUP_CALL_GAS : LegBudget.GAS_LIMITS - setupCalls * SETUP_CALL_GAS;
       if (!(validity(index, gas) instanceof Valid(var call))) {
         return Optional.empty();
       }
@@ -133,8 +134,16 @@ public final class LegSimulator {
     return block
         .runUntraced(calls)
         .filter(all -> !all.getFirst().summary().failed())
-        .filter(all -> all.stream().skip(1).limit(tokenCalls).allMatch(LegSimulator::hadAmpleGas))
+        .filter(all -> all.stream().skip(1).limit(setupCalls).allMatch(LegSimulator::hadAmpleGas))
         .flatMap(all -> readUntraced(calls, all));
+  }
+
+  /** Counts the leading calls that only read the results of views, or move or approve tokens. */
+  private int countSetupCalls() {
+    var calls = leg.calls();
+    var views =
+        calls.size() > 1 && CallRouterContract.isReadViewResults(calls.getFirst().data()) ? 1 : 0;
+    return views + SimulateLegRequest.countLeadingTokenCalls(calls.subList(views, calls.size()));
   }
 
   /** Reads the results of {@code begin} and the leg. Returns empty if the leg must be traced. */
@@ -149,6 +158,12 @@ public final class LegSimulator {
     if (!(result instanceof SimulationResult.Succeeded)) {
       return Optional.of(new SimulatedLeg(result, List.of(), false));
     }
+    var missingViews = CaughtReverts.returnedViewsIn(ran.getLast().summary());
+    if (missingViews.isPresent() && !leg.calls().isEmpty()) {
+      // The planner fetches these views, or else traces the leg before it believes the refusal.
+      var refusal = withTransaction(missingViews.get(), ran.size() - 1);
+      return Optional.of(new SimulatedLeg(new SimulationResult.Failed(refusal), List.of(), false));
+    }
     var payments = new LegPayments(mailbox, calls.stream().skip(1).map(Call::sender).toList(), ran);
     return SecondRun.of(block, mailbox, calls, all, payments.receivers())
         .filter(second -> second.caughtIn().isEmpty())
@@ -159,8 +174,8 @@ public final class LegSimulator {
     return new LegResultReader(mailbox, round.inbox().size(), this::withTransaction);
   }
 
-  private static boolean hadAmpleGas(ExecutedTransaction tokenCall) {
-    return !tokenCall.summary().failed() && tokenCall.summary().gasUsed() < TOKEN_CALL_GAS / 2;
+  private static boolean hadAmpleGas(ExecutedTransaction setupCall) {
+    return !setupCall.summary().failed() && setupCall.summary().gasUsed() < SETUP_CALL_GAS / 2;
   }
 
   /**
