@@ -52,7 +52,8 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--baseline",
       paramLabel = "<folder>",
-      description = "a built checkout of another commit, for the two baselines")
+      description =
+          "a build of another commit, as .ci/build-released makes it, for the two baselines")
   private Optional<Path> baseline = Optional.empty();
 
   @Mixin private MarketOptions market = new MarketOptions();

@@ -1,6 +1,7 @@
 package network.superblock.bench;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.bench.attacks.Attack;
@@ -10,22 +11,65 @@ import picocli.CommandLine.Option;
 /** Command-line options of the benchmarks that simulate trading users and attackers. */
 public final class MarketOptions {
 
+  /** The arrival rates of each kind of swap, if no option names any. */
+  private static final List<Double> DEFAULT_RATES = List.of(1.0, 4.0, 13.0);
+
   @Option(
       names = "--keys",
       split = ",",
       paramLabel = "<rate>",
-      defaultValue = "1,2,4,8,13",
       description =
-          "user-signed swaps per second, for each market run; 0 for no run (${DEFAULT-VALUE})")
+          "self-signed swaps per second with a quote each, for each market run. If no kind of swap"
+              + " has a rate, all kinds run at 1, 4 and 13")
   private List<Double> keys = List.of();
+
+  @Option(
+      names = "--shared-quote",
+      split = ",",
+      paramLabel = "<rate>",
+      description = "the same for self-signed swaps that share a quote")
+  private List<Double> sharedQuote = List.of();
 
   @Option(
       names = "--orders",
       split = ",",
       paramLabel = "<rate>",
-      defaultValue = "1,2,4",
-      description = "the same for orders, whose runs come second (${DEFAULT-VALUE})")
+      description = "the same for orders with a quote each")
   private List<Double> orders = List.of();
+
+  @Option(
+      names = "--shared-orders",
+      split = ",",
+      paramLabel = "<rate>",
+      description = "the same for orders that share a quote")
+  private List<Double> sharedOrders = List.of();
+
+  @Option(
+      names = "--sponsored",
+      split = ",",
+      paramLabel = "<rate>",
+      description = "the same for sponsored transactions")
+  private List<Double> sponsored = List.of();
+
+  @Option(
+      names = "--rush",
+      split = ",",
+      paramLabel = "<kind>",
+      description =
+          "add a run at four times the best rate of this kind, each time it is named: ${COMPLETION-CANDIDATES}")
+  private List<SwapKind> rushes = List.of();
+
+  @Option(
+      names = "--rounds",
+      description = "how often the two builds of a baseline take turns (${DEFAULT-VALUE})")
+  private int rounds = 1;
+
+  @Option(
+      names = "--load",
+      paramLabel = "<rate>",
+      description =
+          "swaps per second, with a shared quote, beside which the ways are timed (${DEFAULT-VALUE})")
+  private double load = 8;
 
   @Option(
       names = "--seconds",
@@ -58,12 +102,34 @@ public final class MarketOptions {
       description = "honest user-signed swaps per second during an attack (${DEFAULT-VALUE})")
   private double honest = 2;
 
-  /** Returns the rate at which simulated users send swaps, for each benchmark run in order. */
-  public List<ArrivalRate> rates() {
-    return Stream.concat(
-            keys.stream().filter(rate -> rate != 0).map(ArrivalRate::withKeys),
-            orders.stream().filter(rate -> rate != 0).map(ArrivalRate::withOrders))
-        .toList();
+  /** Returns the arrival rates of one kind of swap, in the order of their runs. */
+  public List<ArrivalRate> rates(SwapKind kind) {
+    var isAnyGiven = Stream.of(SwapKind.values()).anyMatch(it -> !givenRates(it).isEmpty());
+    return (isAnyGiven ? givenRates(kind) : DEFAULT_RATES)
+        .stream().filter(it -> it != 0).map(it -> new ArrivalRate(kind.role(), it)).toList();
+  }
+
+  private List<Double> givenRates(SwapKind kind) {
+    return switch (kind) {
+      case KEYS -> keys;
+      case SHARED_QUOTE -> sharedQuote;
+      case ORDERS -> orders;
+      case SHARED_ORDERS -> sharedOrders;
+      case SPONSORED -> sponsored;
+    };
+  }
+
+  /** Returns how many rushes follow the runs of this kind. */
+  public int rushes(SwapKind kind) {
+    return Collections.frequency(rushes, kind);
+  }
+
+  public int rounds() {
+    return rounds;
+  }
+
+  public ArrivalRate load() {
+    return new ArrivalRate(SwapKind.SHARED_QUOTE.role(), load);
   }
 
   public Duration length() {

@@ -15,6 +15,7 @@ import network.superblock.bench.preconfirmation.GossipBenchmark;
 import network.superblock.bench.rollups.BaselineBenchmark;
 import network.superblock.bench.rollups.DistanceBenchmark;
 import network.superblock.bench.rollups.MarketBenchmark;
+import network.superblock.bench.rollups.WaysBenchmark;
 import network.superblock.bench.scale.ScaleBenchmark;
 import network.superblock.devnet.network.RollupClient;
 
@@ -26,6 +27,8 @@ enum Suite {
   BASELINE_OP_STACK,
   MARKET_OP_STACK,
   STARVATION_OP_STACK,
+  WAYS,
+  WAYS_OP_STACK,
   DISTANCE,
   DELAY,
   GOSSIP,
@@ -56,6 +59,8 @@ enum Suite {
       case MARKET_OP_STACK -> new MarketBenchmark(name, RollupClient.OP_STACK, warm, market);
       case STARVATION_OP_STACK ->
           new StarvationBenchmark(name, RollupClient.OP_STACK, warm, market);
+      case WAYS -> new WaysBenchmark(name, RollupClient.GETH, market);
+      case WAYS_OP_STACK -> new WaysBenchmark(name, RollupClient.OP_STACK, market);
       case DISTANCE -> new DistanceBenchmark();
       case DELAY -> new BlockDelayBenchmark();
       case GOSSIP -> new GossipBenchmark();

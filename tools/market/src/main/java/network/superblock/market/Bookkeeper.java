@@ -147,9 +147,14 @@ final class Bookkeeper {
     var results = commit.map(EventReport::results).orElse(List.of());
     var legs = new ArrayList<Leg>();
     for (var leg : legsOf(report)) {
+      var history = histories.get(leg.chainId());
+      // A leg on a third rollup moves none of the market's tokens.
+      if (history == null) {
+        continue;
+      }
       var hash = Keccak256.hash(leg.rawTransactions().getLast());
       var runs = Optional.ofNullable(unclaimed.remove(hash)).map(Leg::runs).orElse(List.of());
-      var promised = requireNonNull(histories.get(leg.chainId())).paidOut(logsOf(hash, results));
+      var promised = history.paidOut(logsOf(hash, results));
       legs.add(new Leg(leg.chainId(), hash, promised, runs));
     }
     return new BookedXt(

@@ -2,8 +2,10 @@ package network.superblock.market;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.stream.Stream;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.Multicall3;
 import network.superblock.contracts.Permit2;
 import network.superblock.contracts.TokenContract;
 import network.superblock.ethereum.Address;
@@ -16,11 +18,21 @@ import network.superblock.ethereum.transaction.Wei;
  * The simulated market's contracts. The test token gold is native to rollup A and silver to B,
  * where a Uniswap pool trades silver against wrapped gold.
  *
+ * @param rollups all rollups of the network, starting with A and B
+ * @param router the network's call router
  * @param swapRouter Uniswap's router on B
  */
-record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address poolOpener) {
+record Exchange(
+    List<RollupNodes> rollups,
+    Side a,
+    Side b,
+    Address bridge,
+    Address router,
+    Address swapRouter,
+    Address poolOpener) {
 
-  private static final BigInteger ISSUE = BigInteger.TEN.pow(24);
+  /** The supply of each test token. */
+  static final BigInteger ISSUE = BigInteger.TEN.pow(24);
 
   /**
    * The amount of each test token bridged during setup. Most is never traded, so the bridge's
@@ -36,6 +48,9 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
 
   private static final long FUNDS = 1_000_000 * LARGEST_TRADE;
   private static final Wei CENTIETHER = Wei.of(10_000_000_000_000_000L);
+
+  /** The ether of an arriving user. It is little, because an overload needs thousands of them. */
+  static final Wei VISITORS_ETHER = CENTIETHER.times(100);
 
   private static final long POOL_FEE = 3_000;
   static final long CALL_GAS = 250_000;
@@ -60,7 +75,9 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
    * Adds the simulated market's contract deployments to each rollup's transaction batch. The
    * wrapped tokens are created later, by the first bridge transfers.
    */
-  static Exchange deploy(Address mailbox, LocalBatch onA, LocalBatch onB) {
+  static Exchange deploy(Address mailbox, List<LocalBatch> batches) {
+    var onA = batches.get(0);
+    var onB = batches.get(1);
     var bridge = BridgeContract.address(mailbox);
     var gold = onA.create(MarketCode.token(ISSUE, GOLD));
     var silver = onB.create(MarketCode.token(ISSUE, SILVER));
@@ -83,7 +100,8 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     var swapRouter =
         onB.create(MarketCode.uniswap("v3-periphery", "SwapRouter", factory, Address.ZERO));
     var poolOpener = onB.create(MarketCode.own("PoolOpener", factory, goldOnB, silver));
-    return new Exchange(a, b, bridge, swapRouter, poolOpener);
+    var rollups = batches.stream().map(LocalBatch::rollup).toList();
+    return new Exchange(rollups, a, b, bridge, router, swapRouter, poolOpener);
   }
 
   private static Address wrapperOf(Address bridge, RollupNodes home, Address token) {
@@ -112,38 +130,39 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     onB.call(poolOpener, Words.call("fillPool()"), 4 * CALL_GAS);
   }
 
-  /** Adds transactions that give a user the ether, tokens and allowances for hours of trading. */
-  void fund(TraderRole role, SigningKey user, LocalBatch onA, LocalBatch onB) {
-    if (!role.orders()) {
-      var ether =
-          CENTIETHER.times(
-              switch (role) {
-                case NEWCOMER -> 20_000;
-                case SWAPPER -> 300;
-                default -> 1_000;
-              });
-      onA.pay(user.address(), ether);
-      if (role != TraderRole.SPONSORED_SWAPPER) {
-        onB.pay(user.address(), ether);
-      }
-    }
+  /** Returns the ether that a user of a {@link Crowd} needs on a rollup for hours of trading. */
+  static Wei etherFor(TraderRole role) {
+    return CENTIETHER.times(role == TraderRole.NEWCOMER ? 20_000 : 1_000);
+  }
+
+  /**
+   * Adds transactions that give a user tokens and allowances, and ether where it pays for gas.
+   *
+   * @param batches one for each rollup, starting with A and B
+   */
+  void fund(TraderRole role, SigningKey user, Wei ether, List<LocalBatch> batches) {
+    var paysOn =
+        switch (role.signing()) {
+          case ORDER -> 0;
+          case WALLET -> 1;
+          case KEY -> role.action() == TraderRole.Action.SWAP_AND_CALL ? 3 : 2;
+        };
+    batches.subList(0, paysOn).forEach(batch -> batch.pay(user.address(), ether));
+    var onA = batches.get(0);
+    var onB = batches.get(1);
     give(onA, goldOn(a), user, FUNDS);
     if (!role.swaps()) {
       give(onB, goldOn(b), user, FUNDS);
     }
-    switch (role) {
-      case SWAPPER, SPONSORED_SWAPPER, MOVER, NONCE_THIEF -> allow(onA, a, goldOn(a), user, bridge);
-      case RELAYED_SWAPPER, ROUTED_SWAPPER -> allow(onA, a, goldOn(a), user, Permit2.ADDRESS);
-      case ONE_BLOCK -> {
-        allow(onA, a, goldOn(a), user, a.oneBlockTransfer());
-        allow(onB, b, goldOn(b), user, b.oneBlockTransfer());
-      }
-      case LOCAL_TRADER -> {
-        give(onB, silverOn(b), user, FUNDS);
-        allow(onB, b, goldOn(b), user, swapRouter);
-        allow(onB, b, silverOn(b), user, swapRouter);
-      }
-      case NEWCOMER -> {}
+    if (role == TraderRole.ONE_BLOCK) {
+      allow(onA, a, goldOn(a), user, a.oneBlockTransfer());
+      allow(onB, b, goldOn(b), user, b.oneBlockTransfer());
+    } else if (role == TraderRole.LOCAL_TRADER) {
+      give(onB, silverOn(b), user, FUNDS);
+      allow(onB, b, goldOn(b), user, swapRouter);
+      allow(onB, b, silverOn(b), user, swapRouter);
+    } else if (role != TraderRole.NEWCOMER) {
+      allow(onA, a, goldOn(a), user, role.orders() ? Permit2.ADDRESS : bridge);
     }
   }
 
@@ -174,19 +193,44 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     return a.nodes().best().read(bridge, BridgeContract.accountOf(a.chain(), sender));
   }
 
-  /** Returns the bridge calldata for a swap from rollup A on rollup B's pool. */
-  Bytes swap(long amount, long minimum, Address account, Address receiver) {
-    return BridgeContract.sendAndCall(
-        new BridgeContract.Request(
-            b.chain(),
-            goldOn(a),
-            BigInteger.valueOf(amount),
-            List.of(
-                BridgeContract.Call.withAll(swapRouter, goldOn(b), sale(true, amount, account))),
-            b.chain(),
-            silverOn(b),
-            BigInteger.valueOf(minimum),
-            receiver));
+  /** Returns a transfer of gold from rollup A to the user's own address on B. */
+  Intent move(long amount, Address user) {
+    var input = BridgeContract.send(b.chain(), goldOn(a), BigInteger.valueOf(amount), user);
+    return new Intent(input, user, b.chain(), goldOn(b), amount);
+  }
+
+  /**
+   * Returns a swap from rollup A on rollup B's pool.
+   *
+   * @param further the calls that the user's account on B makes after the swap
+   */
+  Intent swap(
+      long amount,
+      long minimum,
+      Address account,
+      Address receiver,
+      List<BridgeContract.Call> further) {
+    var sale = BridgeContract.Call.withAll(swapRouter, goldOn(b), sale(true, amount, account));
+    var input =
+        BridgeContract.sendAndCall(
+            new BridgeContract.Request(
+                b.chain(),
+                goldOn(a),
+                BigInteger.valueOf(amount),
+                Stream.concat(Stream.of(sale), further.stream()).toList(),
+                b.chain(),
+                silverOn(b),
+                BigInteger.valueOf(minimum),
+                receiver));
+    return new Intent(input, receiver, a.chain(), silverOn(a), minimum);
+  }
+
+  /** Returns a call with which a user's account on B asks the third rollup for its chain ID. */
+  BridgeContract.Call callOfThirdRollup(Address account) {
+    var input =
+        CallRouterContract.forward(
+            rollups.get(2).chain(), Multicall3.ADDRESS, account, Words.call("getChainId()"));
+    return new BridgeContract.Call(router, Address.ZERO, BigInteger.ZERO, 0, input);
   }
 
   private Bytes sale(boolean sellsGold, long amount, Address receiver) {

@@ -1,5 +1,6 @@
 package network.superblock.market;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -38,8 +39,9 @@ import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.hash.Keccak256;
-import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 
@@ -73,8 +75,17 @@ public final class Market implements AutoCloseable {
    */
   public record LocalSale(Address token, Address router, Bytes input) {}
 
+  /**
+   * Two contracts on rollup A whose {@code totalSupply()} returns {@code supply}.
+   *
+   * @param local a token
+   * @param crossing reads a token of rollup B with a cross-rollup view
+   */
+  public record Supplies(ChainId chain, Address local, Address crossing, BigInteger supply) {}
+
   private final MarketNetwork network;
   private final SuperblockClient client;
+  private final SharedQuotes sharedQuotes;
   private final Exchange exchange;
   private final Random seeds;
   private final Crowd crowd;
@@ -96,13 +107,13 @@ public final class Market implements AutoCloseable {
     this.network = network;
     this.seeds = new Random(seed);
     this.client = new SuperblockClient(network.address());
-    var rollups =
+    this.sharedQuotes = new SharedQuotes(client);
+    var batches =
         network.nodes().entrySet().stream()
-            .map(it -> new RollupNodes(it.getKey(), it.getValue()))
+            .map(
+                it -> new LocalBatch(new RollupNodes(it.getKey(), it.getValue()), network.funder()))
             .toList();
-    var onA = new LocalBatch(rollups.get(0), network.funder());
-    var onB = new LocalBatch(rollups.get(1), network.funder());
-    this.exchange = Exchange.deploy(network.mailbox(), onA, onB);
+    this.exchange = Exchange.deploy(network.mailbox(), batches);
     var historyOfA = new TokenHistory(exchange, exchange.a());
     this.historyOfB = new TokenHistory(exchange, exchange.b());
     this.bookkeeper =
@@ -110,7 +121,7 @@ public final class Market implements AutoCloseable {
             client.xts(),
             Map.of(exchange.a().chain(), historyOfA, exchange.b().chain(), historyOfB));
     this.crowd = crowd;
-    mine(network.funder(), onA, onB);
+    mine(batches);
     sendStock(exchange.a());
     sendStock(exchange.b());
     crowd.users().forEach(this::openRoutedPoolFor);
@@ -127,7 +138,7 @@ public final class Market implements AutoCloseable {
 
   /** Deploys the Uniswap pool for token-to-ether swaps when a simulated user first needs it. */
   private void openRoutedPoolFor(TraderRole role, int count) {
-    if (role != TraderRole.ROUTED_SWAPPER || count == 0 || routedPool.isPresent()) {
+    if (role.action() != TraderRole.Action.ROUTE || count == 0 || routedPool.isPresent()) {
       return;
     }
     var funder = network.funder().address();
@@ -141,7 +152,7 @@ public final class Market implements AutoCloseable {
         UnaryOperator.identity());
     var onB = fundersBatch(exchange.b());
     var pool = new RoutedPool(exchange, funder, onB);
-    mine(network.funder(), fundersBatch(exchange.a()), onB);
+    mine(List.of(onB));
     routedPool = Optional.of(pool);
   }
 
@@ -175,18 +186,26 @@ public final class Market implements AutoCloseable {
 
   /** Adds liquidity to the Uniswap pool, and creates and funds the simulated users. */
   private void fund() {
-    var onA = fundersBatch(exchange.a());
-    var onB = fundersBatch(exchange.b());
-    exchange.fillPool(onB);
-    crowd.users().forEach((role, count) -> traders.addAll(newUsers(role, count, onA, onB)));
-    mine(network.funder(), onA, onB);
+    var batches = fundersBatches();
+    exchange.fillPool(batches.get(1));
+    crowd
+        .users()
+        .forEach((role, count) ->
+            traders.addAll(newUsers(role, count, Exchange.etherFor(role), batches)));
+    mine(batches);
+  }
+
+  private List<LocalBatch> fundersBatches() {
+    return exchange.rollups().stream()
+        .map(it -> LocalBatch.afterBlocks(it, network.funder()))
+        .toList();
   }
 
   private LocalBatch fundersBatch(Exchange.Side side) {
     return LocalBatch.afterBlocks(side.nodes(), network.funder());
   }
 
-  private List<Trader> newUsers(TraderRole role, int count, LocalBatch onA, LocalBatch onB) {
+  private List<Trader> newUsers(TraderRole role, int count, Wei ether, List<LocalBatch> batches) {
     var relayer =
         role.orders() && count > 0
             ? Optional.of(client.relayer().terms())
@@ -201,22 +220,24 @@ public final class Market implements AutoCloseable {
               network.mailbox(),
               relayer,
               exchange,
-              routedPool.filter(_ -> role == TraderRole.ROUTED_SWAPPER),
+              routedPool,
+              sharedQuotes,
               bookkeeper);
       user.prepareClient();
-      exchange.fund(role, user.key(), onA, onB);
+      exchange.fund(role, user.key(), ether, batches);
       users.add(user);
     }
     return users;
   }
 
-  private static void mine(SigningKey funder, LocalBatch onA, LocalBatch onB) {
-    if (!onA.offer() || !onB.offer()) {
+  private void mine(List<LocalBatch> batches) {
+    if (!batches.stream().allMatch(LocalBatch::offer)) {
       throw new IllegalStateException(
-          "a rollup refuses the transactions of " + funder.address() + ". Does it have ether?");
+          "a rollup refuses the transactions of "
+              + network.funder().address()
+              + ". Does it have ether?");
     }
-    onA.awaitAll(SETUP_TIMEOUT);
-    onB.awaitAll(SETUP_TIMEOUT);
+    batches.forEach(batch -> batch.awaitAll(SETUP_TIMEOUT));
   }
 
   /**
@@ -242,12 +263,12 @@ public final class Market implements AutoCloseable {
     openRoutedPoolFor(role, count);
     // A simulated NEWCOMER would fund its own wallet during the measurement. Avoid that by funding
     // the wallet now and giving the user the ordinary SWAPPER role.
-    var actsAs = role == TraderRole.NEWCOMER ? TraderRole.SWAPPER : role;
+    var actsAs = role == TraderRole.NEWCOMER ? TraderRole.SWAPPER : role.wallets();
     for (var left = count; left > 0; left -= FUNDING_BATCH_SIZE) {
-      var onA = fundersBatch(exchange.a());
-      var onB = fundersBatch(exchange.b());
-      var users = newUsers(actsAs, Math.min(left, FUNDING_BATCH_SIZE), onA, onB);
-      mine(network.funder(), onA, onB);
+      var batches = fundersBatches();
+      var users =
+          newUsers(actsAs, Math.min(left, FUNDING_BATCH_SIZE), Exchange.VISITORS_ETHER, batches);
+      mine(batches);
       users.forEach(idleUsers(role)::add);
     }
   }
@@ -282,7 +303,9 @@ public final class Market implements AutoCloseable {
           List.of("no idle user"));
     }
     visitors.add(user.get());
-    var trade = user.get().swapOnce(arrival, isWanted);
+    var trade =
+        user.get()
+            .tradeOnce(role == TraderRole.NEWCOMER ? TraderRole.SWAPPER : role, arrival, isWanted);
     visitors.remove(user.get());
     if (role != TraderRole.NEWCOMER) {
       idleUsers(role).release(user.get());
@@ -292,15 +315,26 @@ public final class Market implements AutoCloseable {
   }
 
   private IdleUsers idleUsers(TraderRole role) {
-    return idle.computeIfAbsent(role, _ -> new IdleUsers());
+    return idle.computeIfAbsent(role.wallets(), _ -> new IdleUsers());
   }
 
   /** Gives an account on rollup B enough test tokens for 10,000 sales to the Uniswap pool. */
   public LocalSale fundLocalSales(Address seller) {
     var onB = fundersBatch(exchange.b());
     var sale = exchange.fundLocalSales(onB, seller);
-    mine(network.funder(), fundersBatch(exchange.a()), onB);
+    mine(List.of(onB));
     return sale;
+  }
+
+  /** Deploys a contract that makes a cross-rollup view. */
+  public Supplies deploySupplyReader() {
+    var onA = fundersBatch(exchange.a());
+    var reader =
+        onA.create(
+            MarketCode.own(
+                "SupplyReader", exchange.router(), exchange.b().chain(), exchange.b().own()));
+    mine(List.of(onA));
+    return new Supplies(exchange.a().chain(), exchange.a().own(), reader, Exchange.ISSUE);
   }
 
   /** Starts all simulated users, or resumes them after {@link #stop} with their history intact. */

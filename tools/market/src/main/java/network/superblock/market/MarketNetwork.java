@@ -13,7 +13,7 @@ import network.superblock.ethereum.signature.SigningKey;
  *
  * @param address the URL of the network's API
  * @param funder the key that funds the simulated users. It needs up to 10 ether per user and 200
- *     per newcomer on both rollups, and 101 for the {@link RoutedPool}. It must not be used
+ *     per newcomer on each rollup, and 101 for the {@link RoutedPool}. It must not be used
  *     elsewhere while the market opens or adds users
  * @param nodes the JSON-RPC URL of each rollup's execution client, or of all of them under
  *     op-conductor. For anvil, use the sequencer, which holds the mempool. The first two rollups

@@ -2,6 +2,7 @@ package network.superblock.market;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,9 @@ import java.util.function.Supplier;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.LegReport;
+import network.superblock.api.xt.SubmissionReport;
 import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
@@ -26,6 +29,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 
 /**
  * Drives a simulated user's trade to completion. A request that got no response may still have
@@ -35,6 +39,12 @@ final class OpenTrade {
 
   private static final long FIRST_PAUSE_MILLIS = 250;
   private static final long LONGEST_PAUSE_MILLIS = 2_000;
+
+  /** How often a wallet asks for its receipt. This is viem's shortest polling interval. */
+  private static final Duration RECEIPT_INTERVAL = Duration.ofMillis(500);
+
+  /** A wallet without a receipt sends its transaction again after this many polls. */
+  private static final int POLLS_PER_SEND = 10;
 
   private final SuperblockClient network;
   private final TraderRole role;
@@ -65,6 +75,10 @@ final class OpenTrade {
     this.isWanted = isWanted;
   }
 
+  TraderRole role() {
+    return role;
+  }
+
   boolean missesMinimum() {
     return missesMinimum;
   }
@@ -75,50 +89,66 @@ final class OpenTrade {
    * @param signer prepares and signs the xT; not called again once it has returned one
    */
   Trade send(Supplier<XtRequest> signer) throws InterruptedException {
-    do {
-      Optional<XtRequest> xt;
-      try {
-        xt = withBackOff(signer);
-      } catch (XtException.WouldFail e) {
-        setbacks.add("would-fail" + describe(e.reason()));
-        return end(Outcome.REFUSED);
-      } catch (ApiException e) {
-        if (givesUpAfter(e)) {
-          return end(Outcome.REFUSED);
-        }
-        continue;
-      }
-      return end(xt.isPresent() ? submit(xt.get()) : Outcome.ABANDONED);
-    } while (isWanted.getAsBoolean());
-    return end(Outcome.ABANDONED);
+    return end(sign(signer, this::submit));
   }
 
   /**
-   * Posts an order until one of its xTs commits or the relayer rejects it. Calls {@code onXt} for
-   * each xT that the relayer reports.
+   * Posts an order until one of its xTs commits or the relayer rejects it.
+   *
+   * @param signer quotes and signs the order; not called again once it has returned one
+   * @param onXt is called for each xT that the relayer reports
    */
-  Trade relay(SignedOrder order, Consumer<XtId> onXt) throws InterruptedException {
+  Trade relay(Supplier<SignedOrder> signer, Consumer<XtId> onXt) throws InterruptedException {
+    return end(sign(signer, order -> post(order, onXt)));
+  }
+
+  /** Sends what a user has signed, and waits for its outcome. */
+  private interface Sender<T> {
+    Outcome send(T signed) throws InterruptedException;
+  }
+
+  /** Repeats a quote until the user can sign or gives up, and then sends what it has signed. */
+  private <T> Outcome sign(Supplier<T> signer, Sender<T> sender) throws InterruptedException {
+    do {
+      Optional<T> signed;
+      try {
+        signed = withBackOff(signer);
+      } catch (XtException.WouldFail e) {
+        setbacks.add("would-fail" + describe(e.reason()));
+        return Outcome.REFUSED;
+      } catch (ApiException e) {
+        if (givesUpAfter(e)) {
+          return Outcome.REFUSED;
+        }
+        continue;
+      }
+      return signed.isPresent() ? sender.send(signed.get()) : Outcome.ABANDONED;
+    } while (isWanted.getAsBoolean());
+    return Outcome.ABANDONED;
+  }
+
+  private Outcome post(SignedOrder order, Consumer<XtId> onXt) throws InterruptedException {
     while (true) {
       try {
         var response = withBackOff(() -> network.relayer().relay(order));
         if (response.isEmpty()) {
-          return end(Outcome.ABANDONED);
+          return Outcome.ABANDONED;
         }
         var xt = requireNonNull(response.get().getBody()).xtId();
         onXt.accept(xt);
         if (follow(xt) == Outcome.COMMITTED) {
-          return end(Outcome.COMMITTED);
+          return Outcome.COMMITTED;
         }
         pause();
       } catch (ApiException e) {
         if (givesUpAfter(e)) {
-          return end(Outcome.REFUSED);
+          return Outcome.REFUSED;
         }
       }
     }
   }
 
-  /** Resends a sponsored transaction, as a wallet does, until it has a receipt or is rejected. */
+  /** Sends a sponsored transaction as a wallet does, until it has a receipt or is rejected. */
   Trade sendSponsored(NodeClient wallet, Supplier<SignedTransaction> signer)
       throws InterruptedException {
     SignedTransaction signed;
@@ -128,24 +158,29 @@ final class OpenTrade {
       setbacks.add("no estimate");
       return end(Outcome.REFUSED);
     }
-    while (true) {
+    for (var polls = 0; ; polls++) {
       try {
-        var receipt = wallet.receipt(signed.hash());
-        if (receipt.isEmpty() && !isAccepted(wallet, signed)) {
-          return end(Outcome.REFUSED);
-        }
-        if (receipt.isPresent()) {
+        if (polls > 0 && wallet.receipt(signed.hash()).isPresent()) {
           // A sponsored transaction can have a receipt before the queue knows that its xT
           // committed. So wait for the queue to report the outcome of the newest xT that contains
           // it.
           var newest = network.xts().withHash(signed.hash(), null).items().stream().findFirst();
-          return end(newest.isPresent() ? follow(newest.get().xtId()) : Outcome.FAILED);
+          return end(newest.isPresent() ? outcomeOf(newest.get()) : Outcome.FAILED);
+        }
+        if (polls % POLLS_PER_SEND == 0 && !isAccepted(wallet, signed)) {
+          setbacks.add("not accepted");
+          return end(Outcome.REFUSED);
         }
       } catch (NodeException | ApiException _) {
         setbacks.add("no response");
       }
-      pause();
+      Thread.sleep(RECEIPT_INTERVAL);
     }
+  }
+
+  private Outcome outcomeOf(XtReport xt) throws InterruptedException {
+    lastXt = Optional.of(xt.xtId());
+    return xt.status().wasCommitted() ? Outcome.COMMITTED : follow(xt.xtId());
   }
 
   private static boolean isAccepted(NodeClient wallet, SignedTransaction signed) {
@@ -158,13 +193,21 @@ final class OpenTrade {
   }
 
   /**
-   * Submits an xT and reads the outcome from its events. A rejected submission is not conclusive,
-   * because the queue may have accepted an earlier request whose response was lost.
+   * Submits an xT, and reads the outcome from the response or else from its events. A rejected
+   * submission is not conclusive, because the queue may have accepted an earlier request whose
+   * response was lost.
    */
   private Outcome submit(XtRequest xt) throws InterruptedException {
+    lastXt = Optional.of(xt.id());
     while (true) {
       try {
-        var _ = withBackOff(() -> network.xts().submit(XtSubmission.of(xt)));
+        var timeline =
+            withBackOff(() -> network.xts().submit(XtSubmission.of(xt), StatusName.COMMITTED))
+                .map(SubmissionReport::timeline)
+                .orElse(List.of());
+        if (timeline.stream().anyMatch(OpenTrade::isOutcome)) {
+          return outcomeOf(Flux.fromIterable(timeline));
+        }
         break;
       } catch (ApiException e) {
         if (givesUpAfter(e)) {
@@ -179,17 +222,23 @@ final class OpenTrade {
     lastXt = Optional.of(xt);
     while (true) {
       try {
-        var stream =
-            network.events(xt).takeUntil(it -> it.status().wasCommitted() || it.hasEnded());
-        var events = requireNonNull(stream.collectList().block());
-        events.forEach(this::count);
-        return events.getLast().status().wasCommitted() ? Outcome.COMMITTED : Outcome.FAILED;
+        return outcomeOf(network.events(xt));
       } catch (ApiException e) {
         if (givesUpAfter(e)) {
           return Outcome.REFUSED;
         }
       }
     }
+  }
+
+  private Outcome outcomeOf(Flux<EventReport> all) {
+    var events = requireNonNull(all.takeUntil(OpenTrade::isOutcome).collectList().block());
+    events.forEach(this::count);
+    return events.getLast().status().wasCommitted() ? Outcome.COMMITTED : Outcome.FAILED;
+  }
+
+  private static boolean isOutcome(EventReport event) {
+    return event.status().wasCommitted() || event.hasEnded();
   }
 
   private void count(EventReport event) {

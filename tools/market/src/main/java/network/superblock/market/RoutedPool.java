@@ -1,6 +1,5 @@
 package network.superblock.market;
 
-import static java.util.Objects.requireNonNull;
 import static network.superblock.market.Exchange.CALL_GAS;
 import static network.superblock.market.Exchange.LIQUIDITY;
 
@@ -14,7 +13,6 @@ import network.superblock.contracts.ReserveContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
-import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.Wei;
 
 /**
@@ -38,8 +36,8 @@ final class RoutedPool {
   private final Address etherReserve;
   private final BigInteger unbackedAtOpening;
 
-  /** Each user's account on rollup B, which holds a swap's tokens in transit. */
-  private final Map<Address, Address> users = new ConcurrentHashMap<>();
+  /** The account on rollup B that holds a swap's tokens in transit, by the swap's receiver. */
+  private final Map<Address, Address> receivers = new ConcurrentHashMap<>();
 
   /**
    * Adds transactions to the batch that deploy a Uniswap pool and two token conversion contracts on
@@ -76,31 +74,33 @@ final class RoutedPool {
     return amount - Math.ceilDiv(amount * FEE_IN_MILLIONTHS, 1_000_000);
   }
 
-  /** Registers a user and its account on rollup B, so that their balances are checked. */
-  void add(Address user, Address account) {
-    users.put(user, account);
-  }
-
-  /** Returns the bridge calldata for a cross-rollup swap. The user must have been registered. */
-  Bytes swap(long amount, long minimum, Address user) {
-    var account = requireNonNull(users.get(user));
+  /**
+   * Returns a cross-rollup swap for ether, and includes its addresses in the books.
+   *
+   * @param account the sender's account on rollup B
+   * @param receiver must have no other income or expense, because its balance counts as proceeds
+   */
+  Intent swap(long amount, long minimum, Address account, Address receiver) {
+    receivers.put(receiver, account);
     var sale =
         Words.multicall(
             Exchange.sale(gold, weth, lessFee(amount), swapRouter),
             Words.call("unwrapWETH9(uint256,address)", 0L, account));
-    return BridgeContract.sendAndCall(
-        new BridgeContract.Request(
-            exchange.b().chain(),
-            exchange.a().own(),
-            BigInteger.valueOf(amount),
-            List.of(
-                ReserveContract.exchangeAll(goldReserve, exchange.b().wrapper(), account),
-                BridgeContract.Call.withAll(swapRouter, gold, sale),
-                ReserveContract.exchangeAll(etherReserve, ETHER, account)),
-            exchange.a().chain(),
-            ETHER,
-            BigInteger.valueOf(minimum),
-            user));
+    var input =
+        BridgeContract.sendAndCall(
+            new BridgeContract.Request(
+                exchange.b().chain(),
+                exchange.a().own(),
+                BigInteger.valueOf(amount),
+                List.of(
+                    ReserveContract.exchangeAll(goldReserve, exchange.b().wrapper(), account),
+                    BridgeContract.Call.withAll(swapRouter, gold, sale),
+                    ReserveContract.exchangeAll(etherReserve, ETHER, account)),
+                exchange.a().chain(),
+                ETHER,
+                BigInteger.valueOf(minimum),
+                receiver));
+    return new Intent(input, receiver, exchange.a().chain(), ETHER, minimum);
   }
 
   ReserveBooks books(TokenHistory historyOfB) {
@@ -109,7 +109,7 @@ final class RoutedPool {
     var head = onB.height();
     var ofGold = onB.read(goldReserve, ReserveContract.stock(), NodeClient.at(head));
     var ofEther = onB.read(etherReserve, ReserveContract.stock(), NodeClient.at(head));
-    var onTheWay = Stream.concat(users.keySet().stream(), users.values().stream());
+    var onTheWay = Stream.concat(receivers.keySet().stream(), receivers.values().stream());
     return new ReserveBooks(
         new ReserveBooks.Ledger(
             historyOfB.exchanges(onB, head, goldReserve),
@@ -119,7 +119,7 @@ final class RoutedPool {
             historyOfB.exchanges(onB, head, etherReserve),
             ofEther.local(),
             STOCK.subtract(ofEther.wrapper())),
-        users.keySet().stream()
+        receivers.keySet().stream()
             .map(it -> onA.balance(it).amount())
             .reduce(BigInteger.ZERO, BigInteger::add),
         unbacked(exchange, etherOfA).subtract(unbackedAtOpening),

@@ -13,10 +13,15 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import network.superblock.api.ApiLimits;
+import network.superblock.api.order.OrderQuote;
 import network.superblock.api.order.RelayerTerms;
+import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
@@ -26,7 +31,6 @@ import network.superblock.client.XtSigner;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
-import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -70,16 +74,16 @@ final class Trader {
   private final Optional<RelayerTerms> relayer;
   private final Exchange exchange;
   private final Optional<RoutedPool> routedPool;
+  private final SharedQuotes sharedQuotes;
   private final Bookkeeper books;
-  private final XtSigner signer;
   private final Address account;
   private final Queue<LocalSwap> localSwaps = new ConcurrentLinkedQueue<>();
   private long swaps;
   private volatile Optional<OpenTrade> lastTrade = Optional.empty();
 
   /**
-   * Creates an unfunded user. {@code relayer} and {@code routedPool} are present only for the roles
-   * that use them.
+   * Creates an unfunded user. {@code relayer} and {@code routedPool} may be absent unless its role
+   * uses them.
    */
   Trader(
       TraderRole role,
@@ -89,6 +93,7 @@ final class Trader {
       Optional<RelayerTerms> relayer,
       Exchange exchange,
       Optional<RoutedPool> routedPool,
+      SharedQuotes sharedQuotes,
       Bookkeeper books) {
     this.role = role;
     this.random = new Random(seed);
@@ -101,11 +106,10 @@ final class Trader {
     // Give each simulated user its own API key, and so its own rate limits. A devnet accepts any
     // key.
     this.network = network.withApiKey(key.address().toString());
-    this.signer = signerOf(key);
     this.account = exchange.accountOf(key.address());
     this.swaps = random.nextInt(SWAPS_PER_FAILURE);
     this.routedPool = routedPool;
-    routedPool.ifPresent(pool -> pool.add(key.address(), account));
+    this.sharedQuotes = sharedQuotes;
   }
 
   TraderRole role() {
@@ -137,13 +141,15 @@ final class Trader {
     } while (!stop.await(pause.toMillis(), TimeUnit.MILLISECONDS));
   }
 
-  /** Makes one swap that should succeed. Its latency is measured from {@code arrival}. */
-  Trade swapOnce(Instant arrival, BooleanSupplier isWanted) throws InterruptedException {
+  /**
+   * Makes one trade that should succeed. Its latency is measured from {@code arrival}.
+   *
+   * @param as this user's role, or one with the same {@linkplain TraderRole#wallets wallets}
+   */
+  Trade tradeOnce(TraderRole as, Instant arrival, BooleanSupplier isWanted)
+      throws InterruptedException {
     swaps++;
-    var trade = begin(false, arrival, isWanted);
-    return relayer.isPresent()
-        ? order(nextAmount(), trade)
-        : swap(key, signer, account, nextAmount(), trade);
+    return send(nextAmount(), begin(as, false, arrival, isWanted));
   }
 
   /** Initializes the user's HTTP client ahead of time, to keep that out of measurements. */
@@ -155,55 +161,85 @@ final class Trader {
   private Optional<Trade> trade(BooleanSupplier isWanted) throws InterruptedException {
     var amount = nextAmount();
     return switch (role) {
-      case SWAPPER -> Optional.of(swap(key, signer, account, amount, beginSwap(isWanted)));
-      case RELAYED_SWAPPER, ROUTED_SWAPPER -> Optional.of(order(amount, beginSwap(isWanted)));
-      case SPONSORED_SWAPPER -> Optional.of(swapSponsored(amount, beginSwap(isWanted)));
       case MOVER, NONCE_THIEF, ONE_BLOCK -> Optional.of(move(amount, isWanted));
       case NEWCOMER -> {
         var wallet = newKey();
-        var itsExecutor = fund(wallet);
-        yield itsExecutor.isPresent()
-            ? Optional.of(
-                swap(wallet, signerOf(wallet), itsExecutor.get(), amount, beginSwap(isWanted)))
+        var itsAccount = fund(wallet);
+        yield itsAccount.isPresent()
+            ? Optional.of(selfSign(wallet, itsAccount.get(), amount, beginNext(isWanted)))
             : Optional.empty();
       }
       case LOCAL_TRADER -> {
         swapLocally(random.nextBoolean(), amount);
         yield Optional.empty();
       }
+      default -> Optional.of(send(amount, beginNext(isWanted)));
+    };
+  }
+
+  private Trade send(long amount, OpenTrade trade) throws InterruptedException {
+    return switch (role.signing()) {
+      case KEY -> selfSign(key, account, amount, trade);
+      case ORDER -> order(amount, trade);
+      case WALLET -> sendSponsored(amount, trade);
+    };
+  }
+
+  /** Returns the call of the bridge that this user's role makes. */
+  private Intent intent(Address user, Address itsAccount, long amount, boolean mustFail) {
+    var minimum = minimum(amount, mustFail);
+    return switch (role.action()) {
+      case MOVE -> exchange.move(amount, user);
+      case SWAP -> exchange.swap(amount, minimum, itsAccount, user, List.of());
+      case SWAP_AND_CALL ->
+          exchange.swap(
+              amount, minimum, itsAccount, user, List.of(exchange.callOfThirdRollup(itsAccount)));
+      case ROUTE -> {
+        // A user who pays for gas has the ether sent elsewhere, so that the books can count it.
+        var receiver =
+            role.orders() ? user : new Address(Words.hash("payee " + user).bytes().slice(0, 20));
+        yield routedPool.orElseThrow().swap(amount, minimum, itsAccount, receiver);
+      }
+      case LOCAL_SWAP -> throw new IllegalStateException("a local trader does not use the bridge");
     };
   }
 
   /**
-   * Makes one swap. A swap that is meant to fail is prepared with a reachable minimum output and
-   * signed with a higher one, as if the price had fallen in between.
+   * Signs and submits an xT. A swap that is meant to fail is prepared with a reachable minimum
+   * output and signed with a higher one, as if the price had fallen in between.
    */
-  private Trade swap(
-      SigningKey wallet, XtSigner itsSigner, Address itsExecutor, long amount, OpenTrade trade)
+  private Trade selfSign(SigningKey wallet, Address itsAccount, long amount, OpenTrade trade)
       throws InterruptedException {
-    var mustFail = trade.missesMinimum();
     var user = wallet.address();
-    var quoted =
-        UnsignedCall.of(
-            user,
-            exchange.bridge(),
-            exchange.swap(amount, minimum(amount, false), itsExecutor, user));
-    return trade.send(() -> {
-      var calls = xtOf(exchange.a().chain(), quoted);
-      var prepared = network.xts().prepare(calls);
-      return books.signed(
-          mustFail && prepared.wouldCommit()
-              ? signWithInput(
-                  prepared, wallet, exchange.swap(amount, minimum(amount, true), itsExecutor, user))
-              : itsSigner.sign(calls, prepared));
-    });
+    var call =
+        UnsignedCall.of(user, exchange.bridge(), intent(user, itsAccount, amount, false).input());
+    var wasReused = new AtomicBoolean();
+    Function<Function<UnsignedXt, PreparedXt>, XtRequest> sign =
+        preparation -> {
+          var calls = xtOf(exchange.a().chain(), call);
+          var prepared = preparation.apply(calls);
+          wasReused.set(prepared.reusesQuote());
+          return books.signed(
+              trade.missesMinimum() && prepared.wouldCommit()
+                  ? signWithInput(prepared, wallet, intent(user, itsAccount, amount, true).input())
+                  : signerOf(wallet).sign(calls, prepared));
+        };
+    if (!trade.role().sharesQuote()) {
+      return trade.send(() -> sign.apply(network.xts()::prepare));
+    }
+    // As in the SDKs, a failed xT from a reused quote is simulated and sent once more.
+    var sharedQuote = sharedQuotes.ofCalls(network);
+    var first = trade.send(() -> sign.apply(sharedQuote::prepare));
+    return first.outcome() == Trade.Outcome.FAILED && wasReused.get()
+        ? trade.send(() -> sign.apply(sharedQuote::simulate))
+        : first;
   }
 
-  private Trade swapSponsored(long amount, OpenTrade trade) throws InterruptedException {
+  private Trade sendSponsored(long amount, OpenTrade trade) throws InterruptedException {
     var home = exchange.a().chain();
-    var wallet = new NodeClient(network.walletRpcUrl(home));
+    var wallet = network.wallet(home);
     var user = key.address();
-    var input = exchange.swap(amount, minimum(amount, trade.missesMinimum()), account, user);
+    var input = intent(user, account, amount, trade.missesMinimum()).input();
     return trade.sendSponsored(
         wallet,
         () -> {
@@ -220,30 +256,50 @@ final class Trader {
         });
   }
 
+  /**
+   * Has an order quoted, and then signs and posts it, as the TypeScript SDK does. An order that is
+   * meant to fail skips the quote, so that the relayer gets to see it.
+   */
   private Trade order(long amount, OpenTrade trade) throws InterruptedException {
-    var minimum = minimum(amount, trade.missesMinimum());
+    var user = key.address();
+    var intent = intent(user, account, amount, trade.missesMinimum());
     var terms = relayer.orElseThrow();
     var home = exchange.a();
-    var permit =
-        new Permit2.Permit(
-            new Permit2.TokenPermissions(exchange.goldOn(home), BigInteger.valueOf(amount)),
-            BigInteger.valueOf(swaps),
-            BigInteger.valueOf(Instant.now().plus(ORDER_LIFETIME).getEpochSecond()));
-    var order =
-        new OrdersContract.Order(
-            exchange.bridge(),
-            routedPool
-                .map(pool -> pool.swap(amount, minimum, key.address()))
-                .orElseGet(() -> exchange.swap(amount, minimum, account, key.address())),
-            key.address(),
+    var spent = new Permit2.TokenPermissions(exchange.goldOn(home), BigInteger.valueOf(amount));
+    var unsigned =
+        new UnsignedOrder(
             home.chain(),
-            routedPool.isPresent() ? Address.ZERO : exchange.silverOn(home),
-            BigInteger.valueOf(minimum),
-            terms.address(),
-            BigInteger.ZERO);
-    var signed = Permits.order(key, home.chain(), terms.orders(), permit, order);
-    books.ordered(key.address());
-    return trade.relay(signed, books::relayed);
+            user,
+            spent.token(),
+            spent.amount(),
+            exchange.bridge(),
+            intent.input(),
+            null);
+    Supplier<OrderQuote> own = () -> network.relayer().quote(unsigned);
+    Supplier<OrderQuote> quotes =
+        trade.role().sharesQuote() ? () -> sharedQuotes.ofOrders(own) : own;
+    return trade.relay(
+        () -> {
+          var quote = trade.missesMinimum() ? null : quotes.get().quote();
+          books.ordered(user);
+          var permit =
+              new Permit2.Permit(
+                  spent,
+                  BigInteger.valueOf(swaps),
+                  BigInteger.valueOf(Instant.now().plus(ORDER_LIFETIME).getEpochSecond()));
+          var order =
+              new OrdersContract.Order(
+                  exchange.bridge(),
+                  intent.input(),
+                  intent.receiver(),
+                  intent.chain(),
+                  intent.token(),
+                  BigInteger.valueOf(intent.minimum()),
+                  terms.address(),
+                  BigInteger.ZERO);
+          return Permits.order(key, home.chain(), terms.orders(), permit, order).withQuote(quote);
+        },
+        books::relayed);
   }
 
   private Trade move(long amount, BooleanSupplier isWanted) throws InterruptedException {
@@ -263,10 +319,10 @@ final class Trader {
                     BigInteger.valueOf(amount),
                     user));
     var trade =
-        begin(false, Instant.now(), isWanted)
+        begin(role, false, Instant.now(), isWanted)
             .send(() -> {
               var calls = xtOf(from.chain(), call);
-              return books.signed(signer.sign(calls, network.xts().prepare(calls)));
+              return books.signed(signerOf(key).sign(calls, network.xts().prepare(calls)));
             });
     if (role == TraderRole.NONCE_THIEF && trade.committed()) {
       var xt = books.requestOf(trade.xt().orElseThrow());
@@ -338,12 +394,13 @@ final class Trader {
     return random.nextLong(Exchange.LARGEST_TRADE / 10, Exchange.LARGEST_TRADE);
   }
 
-  private OpenTrade beginSwap(BooleanSupplier isWanted) {
-    return begin(++swaps % SWAPS_PER_FAILURE == 0, Instant.now(), isWanted);
+  private OpenTrade beginNext(BooleanSupplier isWanted) {
+    return begin(role, ++swaps % SWAPS_PER_FAILURE == 0 && role.swaps(), Instant.now(), isWanted);
   }
 
-  private OpenTrade begin(boolean missesMinimum, Instant sentAt, BooleanSupplier isWanted) {
-    var trade = new OpenTrade(network, role, missesMinimum, sentAt, isWanted);
+  private OpenTrade begin(
+      TraderRole as, boolean missesMinimum, Instant sentAt, BooleanSupplier isWanted) {
+    var trade = new OpenTrade(network, as, missesMinimum, sentAt, isWanted);
     lastTrade = Optional.of(trade);
     return trade;
   }

@@ -13,10 +13,16 @@ import network.superblock.embedded.ForkedJvm;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Runs a benchmark's devnet in a child JVM. System properties choose its options. */
+/**
+ * Runs a benchmark's devnet in a child JVM. System properties choose its options. It also runs the
+ * devnet of another build, so it may use only methods that the last release has.
+ */
 public final class DevnetHost {
   /** The system property that selects the rollups' execution client. */
   public static final String CLIENT = "superblock.devnet.client";
+
+  /** The system property for the number of rollups. */
+  public static final String CHAINS = "superblock.devnet.chains";
 
   /** The system property for the one-way latency between Kafka and each rollup. */
   public static final String DISTANCE = "superblock.devnet.distance";
@@ -47,6 +53,7 @@ public final class DevnetHost {
             .on(ListenAddress.FREE)
             .slot(Duration.ofSeconds(12))
             .client(RollupClient.valueOf(System.getProperty(CLIENT, "ANVIL")))
+            .chains(Integer.getInteger(CHAINS, 2))
             .blockTime(BLOCK_TIME)
             .distance(Duration.parse(System.getProperty(DISTANCE, "PT0S")))
             .in(Hosting.valueOf(System.getProperty(HOSTING, "ONE_JVM")));

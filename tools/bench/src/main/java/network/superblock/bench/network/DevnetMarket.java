@@ -33,8 +33,11 @@ public final class DevnetMarket implements AutoCloseable {
   private static final Duration LONGEST_VISIT = Duration.ofSeconds(40);
 
   private static final int SPARE_USERS = 10;
-  private static final List<ArrivalRate> WARM_UP =
-      List.of(ArrivalRate.withKeys(2), ArrivalRate.withOrders(0.5));
+  private static final ArrivalRate WARM_UP = ArrivalRate.withKeys(2);
+
+  /** The arrivals per second of each other role that will be measured, during the warm-up. */
+  private static final double WARM_UP_OF_OTHERS = 1;
+
   private static final long SEED = 1;
 
   private final Market market;
@@ -52,7 +55,7 @@ public final class DevnetMarket implements AutoCloseable {
             ChainSetup.ON_ROLLUPS.mailbox(),
             richestUser(devnet).signingKey(),
             devnet.nodes());
-    this.nodeOfB = new NodeClient(devnet.nodes().lastEntry().getValue());
+    this.nodeOfB = new NodeClient(List.copyOf(devnet.nodes().values()).get(1));
     this.blockTime =
         client == RollupClient.OP_STACK ? OpChainOptions.BLOCK_TIME : DevnetHost.BLOCK_TIME;
     this.threeBlocks = blockTime.multipliedBy(3);
@@ -89,7 +92,14 @@ public final class DevnetMarket implements AutoCloseable {
   /** Funds enough simulated users for each arrival rate. The first call also runs warm-up swaps. */
   public void prepare(List<ArrivalRate> rates, Duration length, Duration warmUp)
       throws InterruptedException {
-    var warming = isWarm ? List.<ArrivalRate>of() : WARM_UP;
+    var others =
+        rates.stream()
+            .map(ArrivalRate::role)
+            .filter(role -> role != WARM_UP.role())
+            .distinct()
+            .map(role -> new ArrivalRate(role, WARM_UP_OF_OTHERS));
+    var warming =
+        isWarm ? List.<ArrivalRate>of() : Stream.concat(Stream.of(WARM_UP), others).toList();
     isWarm = true;
     fund(warming, warmUp);
     var waves = warming.stream().map(rate -> market.arrive(rate, warmUp)).toList();
@@ -102,10 +112,12 @@ public final class DevnetMarket implements AutoCloseable {
     }
   }
 
-  private void fund(List<ArrivalRate> rates, Duration length) {
+  /** Funds enough simulated users for a run at each of these rates. */
+  public void fund(List<ArrivalRate> rates, Duration length) {
     var time = Collections.min(List.of(length, LONGEST_VISIT));
     var before = Map.copyOf(users);
-    rates.forEach(rate -> users.merge(rate.role(), rate.countIn(time) + SPARE_USERS, Math::max));
+    rates.forEach(
+        rate -> users.merge(rate.role().wallets(), rate.countIn(time) + SPARE_USERS, Math::max));
     users.forEach(
         (role, count) -> market.addArrivingUsers(role, count - before.getOrDefault(role, 0)));
   }

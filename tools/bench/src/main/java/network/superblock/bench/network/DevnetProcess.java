@@ -97,14 +97,14 @@ public final class DevnetProcess implements AutoCloseable {
   public static DevnetProcess startFrom(
       Path checkout, List<String> options, Consumer<String> progress) throws IOException {
     progress.accept("  starting the devnet of " + checkout);
-    var jars = new StringJoiner(File.pathSeparator);
-    for (var name : List.of("tools/bench/target/bench.jar", "tools/devnet/target/devnet.jar")) {
-      if (!Files.exists(checkout.resolve(name))) {
-        throw new IOException("run './mvnw package -Dquick' in " + checkout + " first");
-      }
-      jars.add(name);
+    var devnet = checkout.toAbsolutePath().resolve("tools/devnet/target/devnet.jar");
+    if (!Files.exists(devnet)) {
+      throw new IOException("run './mvnw package -Dquick' in " + checkout + " first");
     }
-    return new DevnetProcess(checkout, jars.toString(), options, ChartJvm.ENVIRONMENT);
+    // All classes but the host come from the other build.
+    var host = DevnetHost.class.getProtectionDomain().getCodeSource().getLocation();
+    var classPath = devnet + File.pathSeparator + Path.of(URI.create(host.toString()));
+    return new DevnetProcess(checkout, classPath, options, ChartJvm.ENVIRONMENT);
   }
 
   private ProcessHandle handle() {

@@ -2,12 +2,8 @@ package network.superblock.bench.rollups;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.MarketOptions;
 import network.superblock.bench.RunFraction;
@@ -15,17 +11,15 @@ import network.superblock.bench.network.DecisionSteps;
 import network.superblock.bench.network.DevnetHost;
 import network.superblock.bench.network.DevnetMarket;
 import network.superblock.bench.network.DevnetProcess;
-import network.superblock.bench.network.MarketRun;
 import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
-import network.superblock.bench.report.Target;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.ethereum.ChainId;
 
 /**
- * Compares this build with another. They run back to back, because the machine's speed drifts. Each
- * gets a new devnet and the same loads in the same order.
+ * Compares this build with another. They take turns, because the machine's speed drifts. In each
+ * round, each gets a new devnet and the same loads in the same order.
  *
  * @param name the prefix of the measurement ids
  * @param baseline a built checkout of another commit; if empty, the benchmark is skipped
@@ -44,60 +38,55 @@ public record BaselineBenchmark(
   private static final Duration LOAD = Duration.ofSeconds(30);
   private static final int LONE_XTS = 20;
 
-  /** A metric to compare with a baseline build. Its target is a ratio: this build / baseline. */
-  private record Compared(String id, String what, Target target) {}
-
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
     if (baseline.isEmpty()) {
       results.reportProgress("  skipped, because no --baseline was given");
       return;
     }
-    warm.close();
-    Map<Compared, Double> theirs;
     var flags = DevnetHost.inProcesses(client);
-    try (var devnet = DevnetProcess.startFrom(baseline.get(), flags, results::reportProgress)) {
-      theirs = measureBuild(name + ".other", devnet, fraction, results);
+    try {
+      for (var round = 0; round < options.rounds(); round++) {
+        warm.close();
+        try (var devnet = DevnetProcess.startFrom(baseline.get(), flags, results::reportProgress)) {
+          measureBuild(name + Comparison.THEIRS, devnet, fraction, results);
+        }
+        measureBuild(
+            name + Comparison.OURS, warm.on(client, results::reportProgress), fraction, results);
+      }
+    } finally {
+      new Comparison(name, results.measurements()).ratios().forEach(results::add);
     }
-    measureBuild(name + ".this", warm.on(client, results::reportProgress), fraction, results)
-        .forEach((number, ours) -> {
-          var old = theirs.getOrDefault(number, Double.NaN);
-          var text = "%s: %s: %.2f, the other build %.2f".formatted(name, number.what(), ours, old);
-          results.add(
-              Measurement.of(name + "." + number.id(), text, ours / old, "x")
-                  .against(number.target()));
-        });
   }
 
-  private Map<Compared, Double> measureBuild(
+  /** Measures one build. A failure is recorded, so that the other build still gets its turn. */
+  private void measureBuild(
       String build, DevnetProcess devnet, RunFraction fraction, Results results) throws Exception {
-    var values = new LinkedHashMap<Compared, Double>();
     if (client == RollupClient.GETH) {
-      values.put(
-          new Compared("transfers", "transfers a second", Target.atLeast(1)),
-          transfersPerSecond(devnet, fraction, results));
-      values.put(
-          new Compared("decision", "ms to a lone PingPong's decision, p50", Target.atMost(1)),
-          decisionMillis(devnet, fraction, results));
+      var transfers = transfersPerSecond(devnet, fraction, results);
+      results.add(Measurement.of(build + ".transfers", build + ": transfers", transfers, "/s"));
+      addTime(
+          build,
+          "decision",
+          "a lone PingPong's decision",
+          decisionMillis(devnet, fraction, results),
+          results);
     }
     try (var market = new DevnetMarket(devnet, client, DevnetMarket.BUSY_POOL)) {
-      new MarketBenchmark(build, client, warm, options)
-          .measure(devnet, market, fraction, results)
-          .forEach((rate, runs) -> {
-            var id = MarketBenchmark.idOf(rate);
-            values.put(
-                new Compared(id + ".commits", id + ": commits a second", Target.atLeast(1)),
-                mean(runs, MarketRun::commitsPerSecond));
-            values.put(
-                new Compared(id + ".p50", id + ": ms to COMMITTED, p50", Target.atMost(1)),
-                mean(runs, it -> it.committed().isEmpty() ? Double.NaN : it.times().median()));
-          });
+      var reads = new ReadTimes(devnet, market.market(), fraction).measure(fraction);
+      addTime(build, "view", "a cross-rollup view", reads.view(), results);
+      addTime(build, "rpc", "eth_call through /rpc", reads.rpc(), results);
+      addTime(build, "bare", "eth_call on the bare client", reads.bare(), results);
+      results.add(reads.rpcFactor(build));
+      new MarketBenchmark(build, client, warm, options).measure(devnet, market, fraction, results);
+    } catch (RuntimeException e) {
+      results.failed(build, e);
     }
-    return values;
   }
 
-  private static double mean(List<MarketRun> runs, ToDoubleFunction<MarketRun> number) {
-    return runs.stream().mapToDouble(number).average().orElseThrow();
+  private static void addTime(
+      String build, String id, String what, double millis, Results results) {
+    results.add(Measurement.of(build + "." + id, build + ": " + what + ", p50", millis, "ms"));
   }
 
   private static double transfersPerSecond(

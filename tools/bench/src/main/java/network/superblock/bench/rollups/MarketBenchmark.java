@@ -3,14 +3,15 @@ package network.superblock.bench.rollups;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.MarketOptions;
 import network.superblock.bench.RunFraction;
+import network.superblock.bench.SwapKind;
 import network.superblock.bench.network.DevnetMarket;
 import network.superblock.bench.network.DevnetProcess;
 import network.superblock.bench.network.MarketRun;
@@ -18,6 +19,7 @@ import network.superblock.bench.network.ServiceWork;
 import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
+import network.superblock.bench.report.Target;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.market.ArrivalRate;
 import network.superblock.market.Crowd;
@@ -34,61 +36,118 @@ public record MarketBenchmark(
   /** A swap rate is sustainable if this percentage of swaps commits within three blocks. */
   private static final double PERCENT_TIMELY = 95;
 
+  /** A rush has this many times the arrivals that the network commits at its best rate. */
+  private static final int RUSH = 4;
+
   /** Two slots, so that the work of each slot counts in full. */
   private static final Duration IDLE_TIME = Duration.ofSeconds(24);
 
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
     var devnet = warm.on(client, results::reportProgress);
-    var _ = measure(devnet, warm.marketOn(client, results::reportProgress), fraction, results);
+    measure(devnet, warm.marketOn(client, results::reportProgress), fraction, results);
   }
 
-  /** Measures an idle market, and then each rate. Returns the runs of each rate. */
-  Map<ArrivalRate, List<MarketRun>> measure(
-      DevnetProcess devnet, DevnetMarket market, RunFraction fraction, Results results)
+  /** Measures an idle market, and then each kind of swap. */
+  void measure(DevnetProcess devnet, DevnetMarket market, RunFraction fraction, Results results)
       throws IOException, InterruptedException {
     var length = fraction.of(options.length());
     results.reportProgress("  warming up and funding the users");
-    market.prepare(options.rates(), length, fraction.of(options.warmUp()));
+    var rates = Stream.of(SwapKind.values()).flatMap(kind -> options.rates(kind).stream()).toList();
+    market.prepare(rates, length, fraction.of(options.warmUp()));
     var idle = idleWork(devnet, fraction.of(IDLE_TIME));
     MarketNumbers.addWork(name + ".idle", "a second", idle, idle.time().toMillis() / 1e3, results);
-    var runs = new LinkedHashMap<ArrivalRate, List<MarketRun>>();
-    var capacities = new TreeMap<String, Double>();
-    for (var rate : options.rates()) {
-      var kind = name + "." + kindOf(rate);
-      var id = name + "." + idOf(rate);
+    for (var kind : SwapKind.values()) {
+      new Runs(name + "." + kind, devnet, market, idle, length, results)
+          .measure(options.rates(kind), options.rushes(kind));
+    }
+    market.checkBooks(results::reportProgress);
+  }
+
+  /**
+   * The runs of one kind of swap.
+   *
+   * @param kind the prefix of their measurement ids, such as {@code market.keys}
+   */
+  private record Runs(
+      String kind,
+      DevnetProcess devnet,
+      DevnetMarket market,
+      ServiceWork idle,
+      Duration length,
+      Results results) {
+
+    void measure(List<ArrivalRate> rates, int rushes) throws InterruptedException {
+      var commits = new TreeMap<Double, DoubleSummaryStatistics>();
+      var capacity = 0.0;
+      for (var rate : rates) {
+        var id = BigDecimal.valueOf(rate.perSecond()).stripTrailingZeros().toPlainString();
+        var run = run(id, rate);
+        if (run.isPresent()) {
+          commits
+              .computeIfAbsent(rate.perSecond(), _ -> new DoubleSummaryStatistics())
+              .accept(run.get().commitsPerSecond());
+          capacity =
+              Math.max(
+                  capacity, run.get().percentTimely() >= PERCENT_TIMELY ? rate.perSecond() : 0);
+        }
+      }
+      if (commits.isEmpty()) {
+        return;
+      }
+      results.add(figure("capacity", "capacity, among these rates", capacity, "/s"));
+      var best =
+          commits.values().stream()
+              .mapToDouble(DoubleSummaryStatistics::getAverage)
+              .max()
+              .orElseThrow();
+      var inRush = best > 0 ? rush(rates.getFirst().role(), best, rushes) : 0;
+      results.add(figure("best", "commits at the best rate", Math.max(best, inRush), "/s"));
+    }
+
+    /** Runs the rushes, and returns their mean commits per second; 0 if there is none. */
+    private double rush(TraderRole role, double best, int rushes) throws InterruptedException {
+      var rate = new ArrivalRate(role, RUSH * best);
+      var commits = new DoubleSummaryStatistics();
+      for (var i = 0; i < rushes; i++) {
+        results.reportProgress("  a rush of %.0f arrivals a second".formatted(rate.perSecond()));
+        market.fund(List.of(rate), length);
+        run("rush", rate)
+            .map(MarketRun::commitsPerSecond)
+            .ifPresent(perSecond -> {
+              commits.accept(perSecond);
+              results.add(
+                  figure(
+                          "rush.kept",
+                          "commits in a rush, of the best rate",
+                          100 * perSecond / best,
+                          "%")
+                      .against(Target.atLeast(90)));
+            });
+      }
+      return commits.getAverage();
+    }
+
+    /** Reports one run. Returns empty if it has failed. */
+    private Optional<MarketRun> run(String id, ArrivalRate rate) throws InterruptedException {
       try {
         var before = ServiceWork.of(devnet);
         var run = market.run(rate, length);
         var work = ServiceWork.of(devnet).since(before);
-        runs.computeIfAbsent(rate, _ -> new ArrayList<>()).add(run);
-        var numbers = new MarketNumbers(id, run, results);
+        var numbers = new MarketNumbers(kind + "." + id, run, results);
         numbers.addSwaps();
         numbers.addLocalUsers(market.localInclusionIn(run), work, market.blockTime());
         numbers.addWork(work.beyond(idle));
-        capacities.merge(
-            kind, run.percentTimely() >= PERCENT_TIMELY ? rate.perSecond() : 0, Math::max);
+        return Optional.of(run);
       } catch (IOException | RuntimeException e) {
-        results.failed(id, e);
+        results.failed(kind + "." + id, e);
+        return Optional.empty();
       }
     }
-    capacities.forEach((kind, rate) ->
-        results.add(
-            Measurement.of(
-                kind + ".capacity", kind + ": capacity, among these rates", rate, "/s")));
-    market.checkBooks(results::reportProgress);
-    return runs;
-  }
 
-  /** Names an arrival rate in the ids of measurements, such as {@code keys.4}. */
-  static String idOf(ArrivalRate rate) {
-    return kindOf(rate)
-        + "."
-        + BigDecimal.valueOf(rate.perSecond()).stripTrailingZeros().toPlainString();
-  }
-
-  private static String kindOf(ArrivalRate rate) {
-    return rate.role() == TraderRole.SWAPPER ? "keys" : "orders";
+    private Measurement figure(String id, String what, double value, String unit) {
+      return Measurement.of(kind + "." + id, kind + ": " + what, value, unit);
+    }
   }
 
   /** Measures the work of a network on which only the local trader swaps. */

@@ -80,6 +80,11 @@ public record MarketNumbers(String name, MarketRun run, Results results) {
                 (double) swaps.longestGap(),
                 "blocks")
             .against(Target.atMost(1)));
+    add(
+        "local.wait",
+        "a local swap's mean wait for its block",
+        (double) swaps.meanWait().toMillis(),
+        "ms");
     var fallbacks = work.counts().get(ServiceWork.FALLBACKS);
     if (fallbacks != null) {
       var blocks = fallbacks.size() * Duration.between(run.begin(), run.end()).dividedBy(blockTime);
