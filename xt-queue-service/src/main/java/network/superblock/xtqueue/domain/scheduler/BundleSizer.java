@@ -29,12 +29,9 @@ final class BundleSizer {
   /** A bundle of this size corrects the fixed time and the time for its gas by equal amounts. */
   private static final double EVEN_GAS = 6e6;
 
-  /** The budget that a whole block has at least, unless the last attempt was late. */
-  private static final long LEAST_GAS = 3_000_000;
-
   // The first estimates allow about twenty swaps in a block of one second.
-  private double fixedMillis = 400;
-  private double millisPerGas = 42e-6;
+  private double fixedMillis = 200;
+  private double millisPerGas = 55e-6;
 
   /** The moving average of how much longer than expected the attempts took, in milliseconds. */
   private double overrun;
@@ -48,7 +45,7 @@ final class BundleSizer {
   private Slot lastStartedIn = new Slot(0);
 
   /** The budget that a whole block has even if the estimates allow less. */
-  private long leastGas = LEAST_GAS;
+  private long leastGas = SmallBundles.GAS;
 
   private long gasPerBlock = Long.MAX_VALUE;
 
@@ -74,7 +71,7 @@ final class BundleSizer {
 
   /** Returns the budget that the next whole block is likely to have, but never a tiny one. */
   long bundleGas() {
-    return Math.max(budget(wholeTime), Math.max(leastGas, LEAST_GAS));
+    return Math.max(budget(wholeTime), SmallBundles.GAS);
   }
 
   private long withinBlock(long gas) {
@@ -111,22 +108,13 @@ final class BundleSizer {
   /** Learns from a commit, which took this long from the start of its planning. */
   void committed(long gas, Duration took) {
     correct(gas, Math.clamp(took.toMillis() / expectedMillis(gas), MIN_RATIO, MAX_RATIO));
-    leastGas = Math.max(leastGas, LEAST_GAS);
-  }
-
-  /**
-   * Learns that a full bundle has committed in the block after its own. Its plan was still valid
-   * there, so a larger bundle would have lost no more time.
-   */
-  void committedInNextBlock() {
     leastGas = SmallBundles.GAS;
   }
 
   /** Learns from a bundle that ran out of time or block space. */
   void late(long gas) {
     correct(gas, MAX_RATIO);
-    // Gas does not explain why a tiny bundle is late.
-    leastGas = Math.max(leastGas * 2 / 3, LEAST_GAS / 6);
+    leastGas = leastGas * 2 / 3;
   }
 
   private double expectedMillis(long gas) {

@@ -259,9 +259,6 @@ final class RollupGroup {
       case AttemptOutcome.Committed _ -> {
         sizer.committed(gas, Duration.between(attempt.beganAt(), now).minus(attempt.sealWait()));
         triedAt = now;
-        if (attempt.isFull() && now.isAfter(attempt.dueAt().plus(blockTime().dividedBy(2)))) {
-          sizer.committedInNextBlock();
-        }
         lateness = attempt.isFull() ? lateness.afterFullBundle() : new Lateness.OnTime();
         xts.forEach(xt -> recordDemand(xt, now.plus(ACTIVE_FOR)));
         // A penalized xT has had the rollups to itself, so even its commit costs the others time.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.scp.SmallBundles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,7 +92,7 @@ class BundleSizerTest {
 
     sizer.committed(SWAP, Duration.ofSeconds(3));
 
-    assertThat(sizer.budgetOfWholeBlock(VOTING_TIME, SLOT)).isEqualTo(3_000_000);
+    assertThat(sizer.budgetOfWholeBlock(VOTING_TIME, SLOT)).isEqualTo(SmallBundles.GAS);
   }
 
   @Test
@@ -103,7 +104,7 @@ class BundleSizerTest {
     var withRoundTrip = sizer.budget(VOTING_TIME);
     sizer.started(SLOT, Duration.ofSeconds(1));
 
-    assertThat(withRoundTrip - atFirst).isBetween(3 * SWAP, 4 * SWAP);
+    assertThat(withRoundTrip - atFirst).isBetween(2 * SWAP, 3 * SWAP);
     assertThat(sizer.budget(VOTING_TIME) - withRoundTrip).isLessThan(SWAP);
   }
 

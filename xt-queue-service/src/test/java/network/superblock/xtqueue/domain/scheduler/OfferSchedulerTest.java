@@ -257,7 +257,7 @@ class OfferSchedulerTest {
     assertThat(scene.settle()).isEmpty();
     assertThat(scene.scheduler.wakeAt()).contains(scene.now.plusMillis(250));
 
-    scene.pass(900);
+    scene.pass(950);
     assertThat(scene.settle()).hasSize(1);
   }
 
@@ -320,12 +320,12 @@ class OfferSchedulerTest {
     scene.commit(first);
     scene.nextBlock();
     var second = scene.offer();
-    assertThat(second.bundle().size()).isBetween(26, 32);
+    assertThat(second.bundle().size()).isBetween(20, 26);
 
     scene.refuse(second, BLOCK_FULL);
     assertThat(scene.settle()).as("it waits for the next block").isEmpty();
     scene.nextBlock();
-    assertThat(scene.offer().bundle().size()).isBetween(14, 22);
+    assertThat(scene.offer().bundle().size()).isBetween(12, 17);
   }
 
   @Test
@@ -358,10 +358,7 @@ class OfferSchedulerTest {
       scene.nextBlock();
     }
 
-    assertThat(sizes.reversed()).isSorted().startsWith(7).endsWith(13);
-    scene.timeOut(scene.offer());
-    scene.nextBlock();
-    assertThat(scene.offer().bundle().size()).as("a loss lowers the minimum").isEqualTo(5);
+    assertThat(sizes.reversed()).isSorted().startsWith(3).endsWith(13);
   }
 
   @Test
@@ -528,7 +525,7 @@ class OfferSchedulerTest {
     var first = scene.offer();
     scene.pass(100);
     scene.commit(first);
-    var heavy = scene.submit(GOOD, ASKING, 9_000_000, B);
+    var heavy = scene.submit(GOOD, ASKING, 8_000_000, B);
     assertThat(scene.settle()).isEmpty();
 
     scene.nextBlock();
