@@ -4,8 +4,10 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import network.superblock.api.ApiJson;
+import network.superblock.api.order.RelayHeaders;
 import network.superblock.api.xt.QuoteRefusal;
 import network.superblock.api.xt.UnsignedXt;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.http.ProblemType;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpHeaders;
@@ -65,7 +67,10 @@ final class RepeatedRefusals implements WebFilter {
   /** Returns the refusal that would cover a request, or nothing if its body is malformed. */
   private static Mono<QuoteRefusal> refusalOf(ServerWebExchange exchange) {
     var request = exchange.getRequest();
-    var isAnonymous = !request.getHeaders().containsHeader(HttpHeaders.AUTHORIZATION);
+    var relayedFor = request.getHeaders().getFirst(RelayHeaders.CALLER);
+    var isAnonymous =
+        !request.getHeaders().containsHeader(HttpHeaders.AUTHORIZATION)
+            || (relayedFor != null && CallerName.parse(relayedFor).isAnonymous());
     return DataBufferUtils.join(request.getBody())
         .mapNotNull(body -> ApiJson.MAPPER.readValue(body.asInputStream(true), UnsignedXt.class))
         .map(xt -> QuoteRefusal.of(xt, isAnonymous))

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.util.Map;
+import network.superblock.api.order.RelayHeaders;
 import network.superblock.api.xt.QuoteRefusal;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
@@ -96,6 +97,24 @@ class RepeatedRefusalsTest {
     assertThat(withKey.with(REFUSE, "addresses").post(PREPARE, callOn(3)).status()).isEqualTo(503);
 
     assertThat(withKey.post(PREPARE, callOn(3)).status()).isEqualTo(200);
+  }
+
+  @Test
+  void aRelayersRequestCountsAsItsCallers() {
+    var relayer = console.with("Authorization", "Bearer relayer");
+    var forAddress = relayer.with(RelayHeaders.CALLER, "192.0.2.1");
+    var forKey = relayer.with(RelayHeaders.CALLER, "key shop");
+
+    await()
+        .untilAsserted(() -> {
+          forAddress.with(REFUSE, "addresses").post(PREPARE, callOn(4));
+          forKey.with(REFUSE, "keys").post(PREPARE, callOn(5));
+
+          assertThat(forKey.post(PREPARE, callOn(4)).status()).isEqualTo(200);
+          assertThat(forAddress.post(PREPARE, callOn(5)).status()).isEqualTo(200);
+          assertThat(forAddress.post(PREPARE, callOn(4)).status()).isEqualTo(503);
+          assertThat(forKey.post(PREPARE, callOn(5)).status()).isEqualTo(503);
+        });
   }
 
   private static UnsignedXt callOn(long chain) {
