@@ -166,14 +166,15 @@ class ServicesTest {
 
   @Test
   void submitsAndWatches() throws IOException {
-    responses.put("/api/v1/xts", "{\"xtId\":\"" + XT + "\",\"status\":\"QUEUED\"}");
+    var submission = "/api/v1/xts?wait=INCLUDED";
+    responses.put(submission, "{\"xtId\":\"" + XT + "\",\"status\":\"QUEUED\"}");
     StubResponses.put(responses, StubResponses.xt(ID, StatusName.QUEUED, StatusName.INCLUDED));
     var leg = "{\"chainId\":%d,\"rawTransactions\":[\"0x01\"]}";
     var signed = "{\"transactions\":[%s,%s]}".formatted(leg.formatted(1), leg.formatted(2));
     var request = Files.writeString(directory.resolve("xt.json"), signed);
     var submitted = Terminal.run("xt", "submit", request.toString(), "--url", url());
     assertThat(submitted.out()).contains(XT, "INCLUDED");
-    assertThat(posted.get("/api/v1/xts")).isEqualTo(signed);
+    assertThat(posted.get(submission)).isEqualTo(signed);
 
     StubResponses.put(
         responses, StubResponses.xt(ID, StatusName.QUEUED, StatusName.STARTED, StatusName.ABORTED));
