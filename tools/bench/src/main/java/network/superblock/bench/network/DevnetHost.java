@@ -53,7 +53,7 @@ public final class DevnetHost {
             .on(ListenAddress.FREE)
             .slot(Duration.ofSeconds(12))
             .client(RollupClient.valueOf(System.getProperty(CLIENT, "ANVIL")))
-            .chains(Integer.getInteger(CHAINS, 2))
+            .chains(Integer.parseInt(System.getProperty(CHAINS, "2")))
             .blockTime(BLOCK_TIME)
             .distance(Duration.parse(System.getProperty(DISTANCE, "PT0S")))
             .in(Hosting.valueOf(System.getProperty(HOSTING, "ONE_JVM")));
