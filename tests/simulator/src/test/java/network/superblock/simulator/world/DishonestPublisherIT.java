@@ -1,7 +1,7 @@
 package network.superblock.simulator.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -68,9 +68,15 @@ class DishonestPublisherIT {
               }
             });
 
-    assertThatThrownBy(() ->
-            LongStream.rangeClosed(1, 1_000).forEach(seed -> play(seed, credulous, Set.of(lie))))
-        .hasMessageContaining("no rollup executes a leg that a partner did not vote for");
+    // A history ends at its first violation, and a lie that works breaks other invariants too.
+    var invariant = "no rollup executes a leg that a partner did not vote for";
+    var violation =
+        LongStream.rangeClosed(1, 1_000)
+            .mapToObj(seed -> catchThrowable(() -> play(seed, credulous, Set.of(lie))))
+            .filter(failure -> failure != null && failure.toString().contains(invariant))
+            .findFirst();
+
+    assertThat(violation).as(invariant).isPresent();
   }
 
   /** The publisher splits an xT, and then commits whatever all have voted for. */
