@@ -60,7 +60,7 @@ class ReusableQuoteTest {
   private static final XtSigner SIGNER =
       new XtSigner(MAILBOX, List.of(KEY), InstantSource.fixed(NOW));
 
-  /** What the queue has done: "simulate", "reuse", "requote" or "submit". */
+  /** The queue's actions so far: "simulate", "reuse", "requote" or "submit". */
   private final List<String> steps = new CopyOnWriteArrayList<>();
 
   private final Queue<StatusName> endings = new ConcurrentLinkedQueue<>();

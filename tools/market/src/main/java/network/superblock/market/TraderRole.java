@@ -38,7 +38,7 @@ public enum TraderRole {
   SPONSORED_ROUTE_SWAPPER(Action.ROUTE, Signing.WALLET),
   THREE_ROLLUP_SWAPPER(Action.SWAP_AND_CALL, Signing.KEY);
 
-  /** What a user does with its tokens. */
+  /** The action that a user takes with its tokens. */
   enum Action {
     MOVE,
     SWAP,
@@ -52,7 +52,7 @@ public enum TraderRole {
     LOCAL_SWAP
   }
 
-  /** What a user signs. */
+  /** The kind of request that a user signs. */
   enum Signing {
     /** All transactions of the xT. */
     KEY,

@@ -35,7 +35,7 @@ final class PendingXt {
   /** The most signers tracked per xT, which bounds the work for an xT with very many. */
   private static final int SIGNERS_ORDERED = 8;
 
-  /** What the store says about the xT. A cancellation is final. */
+  /** The xT's state in the store. A cancellation is final. */
   private enum Status {
     QUEUED,
     RUNNING,
