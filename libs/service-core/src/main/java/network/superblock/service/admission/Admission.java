@@ -31,7 +31,7 @@ public final class Admission implements WebFilter, Ordered {
   public static final int STREAMS = 8_192;
 
   /** A feed has the events of all xTs or blocks, so it costs far more than one xT's stream. */
-  private static final int FEEDS_PER_CALLER = 128;
+  private static final int FEEDS_PER_CALLER = 32;
 
   private static final PathPattern API = PathPatternParser.defaultInstance.parse("/api/**");
 

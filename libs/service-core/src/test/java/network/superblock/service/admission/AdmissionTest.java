@@ -88,10 +88,10 @@ class AdmissionTest {
 
   @ParameterizedTest
   @CsvSource({
-    "/api/v1/events, 128",
-    "/api/v1/xts/events, 128",
-    "/api/v1/xts/events;a=b, 128",
-    "/services/slot-service/api/v1/slots/events, 128",
+    "/api/v1/events, 32",
+    "/api/v1/xts/events, 32",
+    "/api/v1/xts/events;a=b, 32",
+    "/services/slot-service/api/v1/slots/events, 32",
     "/api/v1/xts/0x01/events, 4096"
   })
   void aCallerGetsItsShareOfStreams(String path, int share) {

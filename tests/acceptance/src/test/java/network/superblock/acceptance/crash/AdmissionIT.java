@@ -37,7 +37,7 @@ class AdmissionIT {
   private static final String OTHER = "127.0.6.3";
 
   private static final int TOO_LARGE = 6 << 20;
-  private static final int FEEDS_PER_CALLER = 128;
+  private static final int FEEDS_PER_CALLER = 32;
 
   /** Once parsed, this takes over 8 MiB, so that only five fit into a caller's 48 MiB. */
   private static final byte[] DENSE = "[".repeat(128 << 10).getBytes(UTF_8);
