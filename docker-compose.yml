@@ -56,7 +56,7 @@ services:
 
   kafka:
     <<: *server
-    image: apache/kafka:4.2.2
+    image: apache/kafka:4.4.0
     ports: ["127.0.0.1:19092:19092"]
     volumes: ["kafka:/var/lib/kafka/data"]
     # The image would make a volume without a name for each of these.

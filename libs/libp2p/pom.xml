@@ -23,7 +23,7 @@
     <dependency>
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
-      <version>1.1.10.7</version>
+      <version>1.1.10.13</version>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -85,9 +85,6 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <configuration>
-          <protocVersion>${protobuf-java.version}</protocVersion>
-        </configuration>
       </plugin>
       <plugin>
         <!-- The js-libp2p peer and the fuzzer, for the tests of whoever speaks over this transport. -->

@@ -35,9 +35,6 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <configuration>
-          <protocVersion>${protobuf-java.version}</protocVersion>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -15,7 +15,7 @@ spec:
   terminationGracePeriodSeconds: 1
   containers:
     - name: kafka
-      image: apache/kafka:4.2.2
+      image: apache/kafka:4.4.0
       resources: { requests: { cpu: 200m } }
       readinessProbe: { tcpSocket: { port: 9093 }, periodSeconds: 3 }
       env:

@@ -101,7 +101,7 @@ final class LegResults {
           begin = end;
         }
       }
-      return results;
+      return List.copyOf(results);
     } catch (MalformedRlpException malformed) {
       throw new IllegalStateException("a valid block is malformed: " + block.hash(), malformed);
     }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 import tools.jackson.databind.JsonNode;
 
@@ -108,7 +109,10 @@ class ChartSettingsTest {
   @Test
   void kafkaClientsLogInWithCertificateAndPassword() {
     var slot = environment(Chart.production(), "slot-service");
-    assertThat(slot.bind("spring.kafka", KafkaProperties.class).buildProducerProperties())
+    assertThat(
+            KafkaConfigBuilder.of(slot.bind("spring.kafka", KafkaProperties.class))
+                .producer()
+                .build())
         .containsEntry("security.protocol", "SASL_SSL")
         .containsEntry("sasl.mechanism", "SCRAM-SHA-512")
         .containsEntry("sasl.jaas.config", SECRET + "slot-service.jaas")

@@ -2,12 +2,6 @@ package network.superblock.deploy.chart;
 
 import static java.util.Map.entry;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -21,7 +15,14 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Kubernetes' own types, read so that a field that they do not have is an error. */
 final class KubernetesModel {
@@ -52,7 +53,7 @@ final class KubernetesModel {
   private static final class NothingElse extends JacksonAnnotationIntrospector {
 
     @Override
-    public Boolean hasAnySetter(Annotated annotated) {
+    public Boolean hasAnySetter(MapperConfig<?> config, Annotated annotated) {
       return false;
     }
   }
@@ -66,7 +67,7 @@ final class KubernetesModel {
     try {
       STRICT.readValue(manifest.toString(), TYPES.get(manifest.path("kind").asString("")));
       return Optional.empty();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
   }

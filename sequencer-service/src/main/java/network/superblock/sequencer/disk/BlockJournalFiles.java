@@ -62,7 +62,7 @@ public final class BlockJournalFiles {
           directory.read(name).flatMap(text -> entry(name, text)).ifPresent(entries::add);
         }
       }
-      return entries;
+      return List.copyOf(entries);
     } catch (IOException e) {
       throw new UnavailableException("cannot read " + directory.path(), e);
     }

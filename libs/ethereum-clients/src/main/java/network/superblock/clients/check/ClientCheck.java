@@ -119,7 +119,7 @@ public final class ClientCheck {
     var header = check("give headers of a known fork", VERSION, () -> rpc.head().gasLimit() > 0);
     if (header.failure().isPresent()) {
       results.add(header);
-      return results;
+      return List.copyOf(results);
     }
     var head = rpc.head();
     var old = new BlockNumber(Math.max(0, head.number().value() - PROOF_DEPTH));
@@ -176,7 +176,7 @@ public final class ClientCheck {
               "Start it with --state.scheme=hash --gcmode=archive. The path scheme and pruning keep recent states only in memory.",
               () -> rpc.call("debug_dbGet", head.stateRoot().toString()).isString()));
     }
-    return results;
+    return List.copyOf(results);
   }
 
   /**

@@ -43,17 +43,7 @@ public final class XtTracer {
   private static final TextMapPropagator W3C = W3CTraceContextPropagator.getInstance();
   private static final String TRACE_PARENT = "traceparent";
   private static final TextMapGetter<String> ONLY_TRACE_PARENT =
-      new TextMapGetter<>() {
-        @Override
-        public Iterable<String> keys(String header) {
-          return List.of(TRACE_PARENT);
-        }
-
-        @Override
-        public @Nullable String get(@Nullable String header, String name) {
-          return name.equals(TRACE_PARENT) ? header : null;
-        }
-      };
+      (header, name) -> name.equals(TRACE_PARENT) ? header : null;
 
   private final @Nullable Tracer tracer;
   private final InstantSource clock;

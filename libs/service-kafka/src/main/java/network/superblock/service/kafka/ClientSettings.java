@@ -14,6 +14,7 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 
@@ -41,13 +42,13 @@ final class ClientSettings {
   /** The maximum retry backoff, so that clients recover soon after a partition leader election. */
   private static final int LONGEST_BACK_OFF_MILLIS = 300;
 
-  private final KafkaProperties properties;
+  private final KafkaConfigBuilder configured;
   private final KafkaConnectionDetails connection;
   private final Sender sender;
   private final AtomicInteger clients = new AtomicInteger();
 
   ClientSettings(KafkaProperties properties, KafkaConnectionDetails connection, Sender sender) {
-    this.properties = properties;
+    this.configured = KafkaConfigBuilder.of(properties);
     this.connection = connection;
     this.sender = sender;
   }
@@ -64,7 +65,7 @@ final class ClientSettings {
    * @param inFlight how many requests may be on their way at a time
    */
   Map<String, Object> producer(String purpose, Duration deliveryTimeout, int inFlight) {
-    var settings = common(properties.buildProducerProperties(), purpose);
+    var settings = common(configured.producer(), purpose);
     settings.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
     settings.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
@@ -86,7 +87,7 @@ final class ClientSettings {
   }
 
   Map<String, Object> consumer(String purpose) {
-    var settings = common(properties.buildConsumerProperties(), purpose);
+    var settings = common(configured.consumer(), purpose);
     settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
     settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
@@ -101,7 +102,7 @@ final class ClientSettings {
   }
 
   Map<String, Object> admin() {
-    var settings = common(properties.buildAdminProperties(), "admin");
+    var settings = common(configured.admin(), "admin");
     settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 2000);
     settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 3000);
     // Close idle connections, because Kafka's admin client can otherwise hang, despite its request
@@ -111,8 +112,8 @@ final class ClientSettings {
     return settings;
   }
 
-  private Map<String, Object> common(Map<String, Object> configured, String purpose) {
-    var settings = new HashMap<>(configured);
+  private Map<String, Object> common(KafkaConfigBuilder.ConfigBuilder client, String purpose) {
+    var settings = new HashMap<>(client.build());
     settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, connection.getBootstrapServers());
     settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId(purpose));
     settings.put(CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG, 50L);

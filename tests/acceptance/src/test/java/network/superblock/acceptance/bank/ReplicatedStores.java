@@ -62,7 +62,7 @@ final class ReplicatedStores implements AutoCloseable {
     var ports = replicas.stream().map(ServiceSpec::port).toList();
     var isFar = service.program() == Program.SEQUENCER_SERVICE;
     add("services", new TcpProxy(service.port(), ports, isFar ? DISTANCE : Duration.ZERO));
-    return replicas;
+    return List.copyOf(replicas);
   }
 
   private ServiceSpec connected(ServiceSpec service, String label) {

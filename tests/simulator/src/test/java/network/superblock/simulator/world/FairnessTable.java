@@ -53,7 +53,7 @@ final class FairnessTable {
         check(scene, result, user, SECONDS_OF_LAST_ROW, rows.getLast()).ifPresent(violations::add);
       }
     }
-    return violations;
+    return List.copyOf(violations);
   }
 
   private static Optional<String> check(

@@ -66,7 +66,7 @@ final class Doctor {
       }
       findings.add(Replication.check(broker, topics.values()));
       findings.addAll(TopicSettings.check(broker, topics.keySet()));
-      return findings;
+      return List.copyOf(findings);
     } catch (UnreachableException e) {
       return List.of(Finding.bad(subject, "does not respond", e));
     }

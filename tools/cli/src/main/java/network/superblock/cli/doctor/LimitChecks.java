@@ -75,7 +75,7 @@ final class LimitChecks {
                 ? List.of(check.warning("takes too long to read", NARROW))
                 : result.resultNow());
       }
-      return findings;
+      return List.copyOf(findings);
     }
   }
 

@@ -115,7 +115,7 @@ public final class OpPrograms {
         && Stream.of(searchPath.split(File.pathSeparator))
             .noneMatch(directory -> Files.isExecutable(Path.of(directory, "go")))) {
       throw new StartFailedException(
-          "the OP Stack's programs are missing or outdated in %s. Install Go 1.26 or newer to have them built, or set OP_STACK to a folder with %s"
+          "the OP Stack's programs are missing or outdated in %s. Install Go 1.27 or newer to have them built, or set OP_STACK to a folder with %s"
               .formatted(folder, String.join(", ", NAMES)));
     }
     progress.accept(
@@ -172,7 +172,7 @@ public final class OpPrograms {
     }
     if (build.onExit().join().exitValue() != 0) {
       throw new IOException(
-          "it needs npm, and Go 1.26 or newer.\n" + String.join("\n", errorLines));
+          "it needs npm, and Go 1.27 or newer.\n" + String.join("\n", errorLines));
     }
   }
 

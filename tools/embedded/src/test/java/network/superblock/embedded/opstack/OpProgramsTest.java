@@ -32,7 +32,7 @@ class OpProgramsTest {
 
     assertThatExceptionOfType(StartFailedException.class)
         .isThrownBy(() -> programs.install(progress::add))
-        .withMessageContaining(directory + "/.cache/superblock/op-stack. Install Go 1.26");
+        .withMessageContaining(directory + "/.cache/superblock/op-stack. Install Go 1.27");
   }
 
   @Test

@@ -314,7 +314,7 @@ public final class OfferScheduler {
       }
       soloSimulations.start(now);
     }
-    return messages;
+    return List.copyOf(messages);
   }
 
   /** Lists the backlogs of the overloaded sets of rollups, as of the scheduler's last run. */

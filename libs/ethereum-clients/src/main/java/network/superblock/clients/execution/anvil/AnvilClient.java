@@ -429,7 +429,7 @@ public final class AnvilClient implements ExecutionClient {
       old.block().transactions().forEach(mempool::add);
       replacedBlocks.put(old.hash(), old.block().transactions());
     }
-    return replaced;
+    return List.copyOf(replaced);
   }
 
   /**

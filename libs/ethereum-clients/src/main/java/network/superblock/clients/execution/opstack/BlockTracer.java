@@ -89,7 +89,7 @@ final class BlockTracer {
                   ofDeposit)
               .encoded());
     }
-    return receipts;
+    return List.copyOf(receipts);
   }
 
   /**
