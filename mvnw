@@ -6,8 +6,8 @@ source .mvn/java.sh
 
 has() { command -v "$1" >/dev/null; }
 
-has mvn || fail "found no 'mvn' on the PATH. Install Apache Maven 3.8.7 or newer."
-has npm || fail "found no 'npm' on the PATH. Install Node.js 20 or newer."
+has mvn || fail "found no 'mvn' on the PATH. Install Apache Maven 3.10 or newer."
+has npm || fail "found no 'npm' on the PATH. Install Node.js 26 or newer."
 find_java
 # The optimizing compiler would cost a build more time than it saves.
 JVM_FLAGS+=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m)

@@ -23,8 +23,9 @@ jobs:
           grep -Fx "version: ${GITHUB_REF_NAME#v}" helm/superblock/Chart.yaml
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25 }
+      - run: .ci/install-maven
       - uses: actions/setup-node@v5
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - run: deploy/release.sh
       - uses: actions/upload-artifact@v4
         with: { name: release, path: target/release, if-no-files-found: error }
@@ -41,8 +42,9 @@ jobs:
         with: { persist-credentials: false }
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25 }
+      - run: .ci/install-maven
       - uses: actions/setup-node@v5
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       # Maven runs before the login, so that its plugins find no password.
       - run: ./mvnw package -DskipTests --projects :devnet --also-make
       - name: Log in
@@ -64,7 +66,7 @@ jobs:
     timeout-minutes: 10
     steps:
       - uses: actions/setup-node@v5
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - uses: actions/download-artifact@v4
         with: { name: release }
       - env:

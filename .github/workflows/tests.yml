@@ -28,8 +28,9 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25 }
+      - run: .ci/install-maven
       - uses: actions/setup-node@v5
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - run: ./superblock devnet --submit pingpong --exit-after-submit
       - if: failure()
         uses: actions/upload-artifact@v4
@@ -48,8 +49,9 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
+      - run: .ci/install-maven
       - uses: actions/setup-node@v5
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - run: ./mvnw verify -Pacceptance,containers,coverage -Dit.test='*IT,!**/acceptance/**'
       - uses: actions/upload-artifact@v4
         with: { name: coverage, path: tests/coverage/target/site/jacoco-aggregate }
@@ -66,10 +68,13 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
+      - run: .ci/install-maven
       - uses: actions/setup-node@v5
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - uses: actions/setup-go@v6
-        with: { go-version: stable, cache: false }
+        with: { go-version: "1.27", cache: false }
+      - uses: actions/setup-python@v6
+        with: { python-version-file: .python-version }
       - uses: actions/cache@v4
         with:
           path: |
@@ -106,10 +111,13 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
+      - run: .ci/install-maven
       - uses: actions/setup-node@v5
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - uses: actions/setup-go@v6
-        with: { go-version: stable, cache: false }
+        with: { go-version: "1.27", cache: false }
+      - uses: actions/setup-python@v6
+        with: { python-version-file: .python-version }
       - uses: actions/cache@v4
         with:
           path: |
@@ -142,10 +150,11 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
+      - run: .ci/install-maven
       - uses: actions/setup-node@v5
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - uses: actions/setup-go@v6
-        with: { go-version: stable, cache: false }
+        with: { go-version: "1.27", cache: false }
       - name: Take op-reth out of its newest official image
         shell: bash
         run: |

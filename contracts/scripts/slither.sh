@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Analyses the contracts in src with Slither, and fails on any finding. It needs Python 3.10 or newer.
+# Analyses the contracts in src with Slither, and fails on any finding. It needs Python 3.15 or newer.
 # To dismiss a single finding, write `// slither-disable-next-line <detector>: <reason>` above its line.
 set -euo pipefail
 cd "$(dirname "$0")/.."
