@@ -83,9 +83,10 @@ export default defineConfig({
     linkedSources.forEach((file) => copySource(file, outDir));
     // We take Mermaid's own bundle, because bundling it again is slow.
     cpSync(`${modules}/mermaid/dist/mermaid.esm.min.mjs`, `${outDir}/mermaid/index.mjs`);
-    cpSync(`${modules}/mermaid/dist/chunks/mermaid.esm.min`, `${outDir}/mermaid/chunks/mermaid.esm.min`, {
+    cpSync(`${modules}/mermaid/dist/chunks`, `${outDir}/mermaid/chunks`, {
       recursive: true,
-      filter: (file) => !file.endsWith('.map'),
+      // This folder holds the chunks of the bundle that is not minified.
+      filter: (file) => !file.endsWith('esm'),
     });
   },
 });
