@@ -10,27 +10,20 @@
 //           {"do":"stop"} {"do":"respond","protocol","with"}, "with" as in "responses"
 // Every command is acknowledged by an event with its number ("n"), or by {"is":"failed"}.
 
-// libp2p 3 needs Node 22 for this one function.
-Promise.withResolvers ??= function withResolvers () {
-  const settled = {}
-  settled.promise = new this((resolve, reject) => Object.assign(settled, { resolve, reject }))
-  return settled
-}
-
-const { createHash } = await import('node:crypto')
-const { createInterface } = await import('node:readline')
-const { createLibp2p } = await import('libp2p')
-const { tcp } = await import('@libp2p/tcp')
-const { noise } = await import('@chainsafe/libp2p-noise')
-const { yamux } = await import('@chainsafe/libp2p-yamux')
-const { gossipsub, StrictSign, StrictNoSign, TopicValidatorResult } = await import('@libp2p/gossipsub')
-const { createPeerScoreParams, createTopicScoreParams } = await import('@libp2p/gossipsub/score')
-const { identify, identifyPush } = await import('@libp2p/identify')
-const { ping } = await import('@libp2p/ping')
-const { generateKeyPair } = await import('@libp2p/crypto/keys')
-const { peerIdFromString } = await import('@libp2p/peer-id')
-const { multiaddr } = await import('@multiformats/multiaddr')
-const lp = await import('it-length-prefixed')
+import { createHash } from 'node:crypto'
+import { createInterface } from 'node:readline'
+import { createLibp2p } from 'libp2p'
+import { tcp } from '@libp2p/tcp'
+import { noise } from '@chainsafe/libp2p-noise'
+import { yamux } from '@chainsafe/libp2p-yamux'
+import { gossipsub, StrictSign, StrictNoSign, TopicValidatorResult } from '@libp2p/gossipsub'
+import { createPeerScoreParams, createTopicScoreParams } from '@libp2p/gossipsub/score'
+import { identify, identifyPush } from '@libp2p/identify'
+import { ping } from '@libp2p/ping'
+import { generateKeyPair } from '@libp2p/crypto/keys'
+import { peerIdFromString } from '@libp2p/peer-id'
+import { multiaddr } from '@multiformats/multiaddr'
+import * as lp from 'it-length-prefixed'
 
 const options = { topics: [], echo: [], policy: 'sign', manual: false, scores: false, key: 'Ed25519', responses: {},
   ...JSON.parse(process.argv[2] ?? '{}') }
