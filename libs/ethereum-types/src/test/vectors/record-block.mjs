@@ -9,7 +9,7 @@ import { RLP } from '@ethereumjs/rlp';
 import { Hardfork, Mainnet, createCustomCommon } from '@ethereumjs/common';
 import { createFeeMarket1559Tx } from '@ethereumjs/tx';
 import { bytesToHex, concatBytes, hexToBytes, privateToAddress, utf8ToBytes } from '@ethereumjs/util';
-import { keccak_256 } from '@noble/hashes/sha3';
+import { keccak_256 } from '@noble/hashes/sha3.js';
 
 const CHAIN = 77777;
 const PEER = 88888;
