@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { createWalletMiddleware } from '@metamask/eth-json-rpc-middleware';
 import { signTypedData } from '@metamask/eth-sig-util';
-import { JsonRpcEngine, createScaffoldMiddleware } from '@metamask/json-rpc-engine';
+import { JsonRpcServer, createScaffoldMiddleware } from '@metamask/json-rpc-engine/v2';
 import { createWalletClient, http } from 'viem';
 import { privateKeyToAccount } from 'viem/accounts';
 
@@ -17,13 +17,9 @@ const urlOfChain = new Map([['0x1', undefined]]);
 let active = '0x1';
 let accounts = [];
 
-const respondWith = (resultOf) => (request, response, _, end) => {
-  response.result = resultOf(request.params?.[0]) ?? null;
-  end();
-};
+const respondWith = (resultOf) => ({ request }) => resultOf(request.params?.[0]) ?? null;
 
-const engine = new JsonRpcEngine();
-engine.push(createScaffoldMiddleware({
+const connection = createScaffoldMiddleware({
   eth_chainId: respondWith(() => active),
   eth_requestAccounts: respondWith(() => (accounts = [address])),
   wallet_addEthereumChain: respondWith(({ chainId, rpcUrls }) => {
@@ -34,9 +30,10 @@ engine.push(createScaffoldMiddleware({
     if (!urlOfChain.has(chainId)) throw Object.assign(new Error('Unrecognized chain ID'), { code: 4902 });
     active = chainId;
   }),
-}));
-engine.push(createWalletMiddleware({
+});
+const signing = createWalletMiddleware({
   getAccounts: async () => accounts,
+  getNetworkClientById: (chainId) => ({ configuration: { chainId } }),
   // viem stands in for the part of MetaMask that chooses the nonce, the gas and the fees.
   processTransaction: ({ to, data, value = 0 }) => {
     signed.push('Transaction');
@@ -50,11 +47,15 @@ engine.push(createWalletMiddleware({
     signed.push(data.primaryType);
     return signTypedData({ privateKey: Buffer.from(key.slice(2), 'hex'), data, version: 'V4' });
   },
-}));
+});
+const server = new JsonRpcServer({ middleware: [connection, signing] });
+// The wallet has one network client per chain, whose ID is the chain ID.
+const handle = (call) =>
+  server.handle({ jsonrpc: '2.0', id: 1, ...call }, { context: { origin: 'https://app.example', networkClientId: active } });
 
 createServer(async (request, response) => {
   const reply = request.method === 'POST'
-    ? { ...await engine.handle({ jsonrpc: '2.0', id: 1, ...await json(request) }), active }
+    ? { ...await handle(await json(request)), active }
     : signed;
   response.writeHead(200, { 'Access-Control-Allow-Origin': '*', 'Content-Type': 'application/json' });
   response.end(JSON.stringify(reply));
