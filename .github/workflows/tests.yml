@@ -129,6 +129,8 @@ jobs:
         if: matrix.shard == 'install'
         uses: helm/kind-action@v1
         with: { registry: true }
+      - if: matrix.shard == 'rest'
+        run: rustup default 1.100
       - if: matrix.shard == 'root'
         run: sudo --preserve-env --set-home env "PATH=$PATH" .ci/run nightly root
       - if: matrix.shard != 'root'

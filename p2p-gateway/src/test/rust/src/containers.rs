@@ -1,7 +1,7 @@
 //! The network's SSZ containers, hashes and signatures.
 
 use secp256k1::ecdsa::{RecoverableSignature, RecoveryId};
-use secp256k1::{Message, Secp256k1, SecretKey};
+use secp256k1::{Message, SecretKey};
 use ssz_rs::prelude::*;
 use tiny_keccak::{Hasher, Keccak};
 
@@ -81,8 +81,8 @@ impl Preconfirmation {
 
 impl Commitment {
     pub fn sign(self, key: &SecretKey) -> SignedCommitment {
-        let (id, rs) = Secp256k1::new().sign_ecdsa_recoverable(&self.digest(), key).serialize_compact();
-        let signature = vector(&[&rs[..], &[i32::from(id) as u8]].concat());
+        let (id, rs) = RecoverableSignature::sign_ecdsa_recoverable(self.digest(), key).serialize_compact();
+        let signature = vector(&[&rs[..], &[id.to_u8()]].concat());
         SignedCommitment { commitment: self, signature }
     }
 
@@ -95,7 +95,7 @@ impl SignedCommitment {
     pub fn signer(&self) -> Result<Address, secp256k1::Error> {
         let (rs, v) = self.signature.split_at(64);
         let signature = RecoverableSignature::from_compact(rs, RecoveryId::try_from(i32::from(v[0]))?)?;
-        let key = Secp256k1::new().recover_ecdsa(&self.commitment.digest(), &signature)?;
+        let key = signature.recover_ecdsa(self.commitment.digest())?;
         Ok(vector(&keccak(&key.serialize_uncompressed()[1..])[12..]))
     }
 }

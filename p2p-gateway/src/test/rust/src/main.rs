@@ -116,7 +116,7 @@ impl Node {
             prover_auth: vector(&[2; 20]),
             proposal_id: 600.into(),
         };
-        let key = SecretKey::from_byte_array(&[0x2a; 32])?;
+        let key = SecretKey::from_secret_bytes([0x2a; 32])?;
         self.blocks.push(Commitment { preconf, slasher: vector(&[3; 20]) }.sign(&key));
         self.lists.insert(list.hash.to_vec(), encode(&list));
         println!("signed {number}");

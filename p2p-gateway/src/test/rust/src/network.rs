@@ -86,7 +86,6 @@ pub struct Frames {
     max_response: usize,
 }
 
-#[async_trait::async_trait]
 impl request_response::Codec for Frames {
     type Protocol = StreamProtocol;
     type Request = Vec<u8>;
