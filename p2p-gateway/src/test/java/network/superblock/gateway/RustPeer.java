@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** A process of the program in src/test/rust. Its main.rs has the commands and the events. */
 final class RustPeer implements AutoCloseable {
 
-  private static final int LEAST_MINOR_VERSION = 88;
+  private static final int LEAST_MINOR_VERSION = 100;
   private static final Path TARGET =
       Path.of(System.getenv().getOrDefault("CARGO_TARGET_DIR", "target/rust-peer"));
 
@@ -40,7 +40,7 @@ final class RustPeer implements AutoCloseable {
   /** Builds the program, or skips the test if no Cargo can. */
   static void build() throws IOException, InterruptedException {
     assumeTrue(
-        hasCargo(), "`cargo --version` must work and say 1.88 or newer: see tests/README.md");
+        hasCargo(), "`cargo --version` must work and say 1.100 or newer: see tests/README.md");
     var log = Files.createDirectories(Path.of("target")).resolve("cargo.log");
     var cargo =
         new ProcessBuilder(

@@ -314,11 +314,11 @@ class HttpTest {
       assertThat(List.of(each.next(), each.next()))
           .containsExactlyInAnyOrder(":connected", "retry:1000");
       assertThat(List.of(each.next(), each.next(), each.next()))
-          .containsExactlyInAnyOrder("id:2", "event:made", "data:two");
+          .containsExactlyInAnyOrder("id:2", "event:made", "data: two");
       api.events.add(new StreamEvent<>(3, "made", "three"));
       api.news.signal();
       assertThat(List.of(each.next(), each.next(), each.next()))
-          .containsExactlyInAnyOrder("id:3", "event:made", "data:three");
+          .containsExactlyInAnyOrder("id:3", "event:made", "data: three");
     }
     api.events.add(new StreamEvent<>(4, "made", "four"));
     api.events.add(new StreamEvent<>(5, "made", "five"));
