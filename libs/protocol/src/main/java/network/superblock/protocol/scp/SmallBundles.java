@@ -10,7 +10,7 @@ import network.superblock.protocol.message.Bundle;
 public final class SmallBundles {
 
   /** The highest total gas limit of a small bundle of several xTs. */
-  public static final long GAS = 9_000_000;
+  public static final long GAS = 3_000_000;
 
   private SmallBundles() {}
 

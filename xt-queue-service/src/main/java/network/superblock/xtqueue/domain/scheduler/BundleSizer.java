@@ -29,9 +29,6 @@ final class BundleSizer {
   /** A bundle of this size corrects the fixed time and the time for its gas by equal amounts. */
   private static final double EVEN_GAS = 6e6;
 
-  /** The budget that a whole block has at least after a commit. */
-  private static final long LEAST_GAS = 3_000_000;
-
   // The first estimates allow about twenty swaps in a block of one second.
   private double fixedMillis = 200;
   private double millisPerGas = 55e-6;
@@ -48,7 +45,7 @@ final class BundleSizer {
   private Slot lastStartedIn = new Slot(0);
 
   /** The budget that a whole block has even if the estimates allow less. */
-  private long leastGas = LEAST_GAS;
+  private long leastGas = SmallBundles.GAS;
 
   private long gasPerBlock = Long.MAX_VALUE;
 
@@ -74,7 +71,7 @@ final class BundleSizer {
 
   /** Returns the budget that the next whole block is likely to have, but never a tiny one. */
   long bundleGas() {
-    return Math.max(budget(wholeTime), LEAST_GAS);
+    return Math.max(budget(wholeTime), SmallBundles.GAS);
   }
 
   private long withinBlock(long gas) {
@@ -111,26 +108,7 @@ final class BundleSizer {
   /** Learns from a commit, which took this long from the start of its planning. */
   void committed(long gas, Duration took) {
     correct(gas, Math.clamp(took.toMillis() / expectedMillis(gas), MIN_RATIO, MAX_RATIO));
-    raiseLeastGas();
-  }
-
-  /**
-   * Learns from a small bundle that missed its block, but whose plan still held in a later one.
-   *
-   * @param left the voting time that the bundle had for the block that it missed
-   */
-  void committedInLaterBlock(long gas, Duration left) {
-    // The time includes a wait for that block, so it shows only that the first one was missed.
-    if (gas <= budget(left)) {
-      correct(gas, MAX_RATIO);
-    }
-    raiseLeastGas();
-  }
-
-  private void raiseLeastGas() {
-    // A second trial needs no round trip, so a more distant leader leaves it room for more gas.
-    var most = Math.max(LEAST_GAS, SmallBundles.GAS * roundTrip / MAX_ROUND_TRIP);
-    leastGas = Math.clamp(leastGas * 5 / 4, LEAST_GAS, most);
+    leastGas = SmallBundles.GAS;
   }
 
   /** Learns from a bundle that ran out of time or block space. */

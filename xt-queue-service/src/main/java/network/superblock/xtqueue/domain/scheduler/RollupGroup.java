@@ -257,12 +257,7 @@ final class RollupGroup {
     var gas = attempt.draftGas() + Batch.gasOf(xts);
     switch (outcome) {
       case AttemptOutcome.Committed _ -> {
-        var from = attempt.beganAt().plus(attempt.sealWait());
-        if (now.isBefore(attempt.dueAt().plus(blockTime().dividedBy(2)))) {
-          sizer.committed(gas, Duration.between(from, now));
-        } else {
-          sizer.committedInLaterBlock(gas, Duration.between(from, attempt.votesUntil()));
-        }
+        sizer.committed(gas, Duration.between(attempt.beganAt(), now).minus(attempt.sealWait()));
         triedAt = now;
         lateness = attempt.isFull() ? lateness.afterFullBundle() : new Lateness.OnTime();
         xts.forEach(xt -> recordDemand(xt, now.plus(ACTIVE_FOR)));

@@ -92,33 +92,7 @@ class BundleSizerTest {
 
     sizer.committed(SWAP, Duration.ofSeconds(3));
 
-    assertThat(sizer.budgetOfWholeBlock(VOTING_TIME, SLOT)).isEqualTo(3_000_000);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"40, 3000000", "100, 4500000", "240, " + SmallBundles.GAS})
-  void commitsRaiseTheLeastBudgetInProportionToTheRoundTrip(int roundTrip, long budget) {
-    for (var i = 0; i < 10; i++) {
-      sizer.started(SLOT, Duration.ofMillis(roundTrip));
-    }
-    rush(new Machine(2_000, 80, 0), 20);
-
-    for (var i = 0; i < 6; i++) {
-      sizer.committedInLaterBlock(SWAP, VOTING_TIME);
-    }
-
-    assertThat(sizer.budgetOfWholeBlock(VOTING_TIME, SLOT)).isEqualTo(budget);
-  }
-
-  @Test
-  void aCommitInALaterBlockCountsAsLateOnlyIfTheBundleWasExpectedInTime() {
-    var atFirst = sizer.budget(VOTING_TIME);
-
-    sizer.committedInLaterBlock(atFirst + SWAP, VOTING_TIME);
-    assertThat(sizer.budget(VOTING_TIME)).isEqualTo(atFirst);
-
-    sizer.committedInLaterBlock(atFirst, VOTING_TIME);
-    assertThat(sizer.budget(VOTING_TIME)).isLessThan(atFirst - SWAP);
+    assertThat(sizer.budgetOfWholeBlock(VOTING_TIME, SLOT)).isEqualTo(SmallBundles.GAS);
   }
 
   @Test
