@@ -33,7 +33,6 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.scp.SmallBundles;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerEvent;
 import network.superblock.sequencer.domain.api.SequencerEvent.NewHead;
@@ -290,7 +289,7 @@ final class SequencerTable {
 
   /** Returns whether the bundle may run in a later block than the one that it was planned for. */
   private static boolean mayWait(Taken taken) {
-    return SmallBundles.isSmall(taken.legs().bundle());
+    return !taken.legs().bundle().abortsIfLate();
   }
 
   private SequencedMap<XtId, VoteRefusal> barred(Unvoted unvoted, Instant now) {
@@ -441,8 +440,8 @@ final class SequencerTable {
   }
 
   /**
-   * Executes a small bundle again in the next block. Votes to abort any other, so that the queue
-   * can make a fresh plan for that block.
+   * Executes a bundle again in the next block if it may wait. Otherwise votes to abort, so that the
+   * queue can make a fresh plan for that block.
    */
   private SequencerState missedBlock(Taken taken) {
     var unvoted = new Unvoted(taken.legs().toExecuteAgain(), taken.number());

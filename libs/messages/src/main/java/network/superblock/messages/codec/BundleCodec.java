@@ -70,6 +70,7 @@ final class BundleCodec {
             .setXtSequenceNumber(start.instance().sequence().value())
             .setXtRequest(xts.getFirst())
             .setXtId(write(ids.getFirst()))
+            .setAbortIfLate(bundle.abortsIfLate())
             .addAllMoreXtRequests(Scalars.allButFirst(xts));
     for (var index = 0; index < ids.size(); index++) {
       for (var message : bundle.messages().get(index)) {
@@ -116,7 +117,7 @@ final class BundleCodec {
     }
     return new StartSc(
         instance(in.getSlot(), in.getXtSequenceNumber()),
-        new Bundle(xts, byXt(in.getCircMessagesList(), ids), bases, logs));
+        new Bundle(xts, byXt(in.getCircMessagesList(), ids), bases, logs, in.getAbortIfLate()));
   }
 
   /** Groups a bundle's planned mailbox messages by xT. */

@@ -63,6 +63,7 @@ class BundleMessagesTest {
     return Stream.of(
         new StartSc(Samples.INSTANCE, BUNDLE),
         new StartSc(Samples.INSTANCE, planned),
+        new StartSc(Samples.INSTANCE, planned.abortingIfLate()),
         new StartSc(
             Samples.INSTANCE, new Bundle(BUNDLE.xts(), List.of(List.of(), List.of(ping)), BASES)),
         new SlotRecord.Decided(

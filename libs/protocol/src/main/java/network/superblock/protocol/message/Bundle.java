@@ -24,12 +24,15 @@ import network.superblock.protocol.mailbox.MailboxMessage;
  * @param bases for each rollup, a {@link #baseOf hash} of the state that the simulation used. If
  *     the rollup's state has changed since, an xT that deviates from the plan is not blamed
  * @param logs for some rollups, a hash of each leg's simulated event logs. Votes do not sign these
+ * @param abortsIfLate whether a sequencer votes to abort if the bundle misses the block that it was
+ *     planned for, instead of trying it in the next one. Votes do not sign this
  */
 public record Bundle(
     List<XtRequest> xts,
     List<List<MailboxMessage>> messages,
     SortedMap<ChainId, Hash32> bases,
-    SortedMap<ChainId, List<LogsDigest>> logs) {
+    SortedMap<ChainId, List<LogsDigest>> logs,
+    boolean abortsIfLate) {
 
   /** The maximum number of xTs in a bundle. */
   public static final int MAX_SIZE = 1024;
@@ -57,6 +60,15 @@ public record Bundle(
     }
   }
 
+  /** Creates a bundle that may run in a later block than the one that it was planned for. */
+  public Bundle(
+      List<XtRequest> xts,
+      List<List<MailboxMessage>> messages,
+      SortedMap<ChainId, Hash32> bases,
+      SortedMap<ChainId, List<LogsDigest>> logs) {
+    this(xts, messages, bases, logs, /* abortsIfLate= */ false);
+  }
+
   /** Creates a bundle whose plan does not predict any event logs. */
   public Bundle(
       List<XtRequest> xts, List<List<MailboxMessage>> messages, SortedMap<ChainId, Hash32> bases) {
@@ -71,6 +83,11 @@ public record Bundle(
   /** Creates a bundle of the xTs with an empty plan, which predicts no mailbox messages. */
   public static Bundle of(XtRequest... xts) {
     return of(List.of(xts));
+  }
+
+  /** Returns this bundle with {@link #abortsIfLate()} set. */
+  public Bundle abortingIfLate() {
+    return new Bundle(xts, messages, bases, logs, /* abortsIfLate= */ true);
   }
 
   public List<XtId> ids() {

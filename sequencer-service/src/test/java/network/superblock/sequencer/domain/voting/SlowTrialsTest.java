@@ -46,6 +46,7 @@ class SlowTrialsTest {
 
   private static final XtRequest LOW_GAS = xt(300_000);
   private static final XtRequest HEAVY = xt(LegBudget.GAS_LIMITS);
+  private static final Bundle LARGE = Bundle.of(LOW_GAS, HEAVY).abortingIfLate();
 
   private final TestRollup rollup = TestRollup.inSync();
 
@@ -86,7 +87,9 @@ class SlowTrialsTest {
 
   @Test
   void aLargeBundleThatCameLateIsRefusedWhenTheVotingTimeEnds() {
-    startSlow(500, LOW_GAS, HEAVY);
+    rollup.advance(Duration.ofMillis(500));
+    rollup.holdClient();
+    rollup.start(LARGE);
     rollup.advance(Duration.ofMillis(300));
 
     assertTooSlow();
@@ -95,7 +98,7 @@ class SlowTrialsTest {
   @Test
   void aLargeBundleThatCameAfterTheVotingTimeGetsNoTrialInTheNextBlock() {
     rollup.advance(Duration.ofMillis(900));
-    rollup.start(Bundle.of(LOW_GAS, HEAVY));
+    rollup.start(LARGE);
     rollup.blockDue();
 
     assertTooSlow();
@@ -105,7 +108,7 @@ class SlowTrialsTest {
   void onlyASmallBundleGetsAnotherVoteAfterARelease() {
     var small = Bundle.of(LOW_GAS, xt(200_000));
     assertThat(ballotAfterRelease(small)).isInstanceOf(Ballot.Commit.class);
-    assertThat(ballotAfterRelease(Bundle.of(LOW_GAS, HEAVY)))
+    assertThat(ballotAfterRelease(LARGE))
         .isEqualTo(new Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.TOO_SLOW, "")));
   }
 

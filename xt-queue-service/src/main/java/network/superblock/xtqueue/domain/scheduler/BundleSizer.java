@@ -1,8 +1,8 @@
 package network.superblock.xtqueue.domain.scheduler;
 
 import java.time.Duration;
+import java.util.function.Supplier;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.scp.SmallBundles;
 
 /**
  * Sizes a group's bundles so that their decisions arrive before the votes are withdrawn. It expects
@@ -29,9 +29,18 @@ final class BundleSizer {
   /** A bundle of this size corrects the fixed time and the time for its gas by equal amounts. */
   private static final double EVEN_GAS = 6e6;
 
+  /** The budget that a whole block has at least after a commit. */
+  private static final long LEAST_GAS = 3_000_000;
+
+  /** The most that this minimum grows to, where the round trip takes a fifth of the block time. */
+  private static final long LEAST_GAS_IF_DISTANT = 9_000_000;
+
   // The first estimates allow about twenty swaps in a block of one second.
   private double fixedMillis = 200;
   private double millisPerGas = 55e-6;
+
+  /** Whether an attempt has corrected the first estimates. */
+  private boolean isMeasured;
 
   /** The moving average of how much longer than expected the attempts took, in milliseconds. */
   private double overrun;
@@ -45,12 +54,18 @@ final class BundleSizer {
   private Slot lastStartedIn = new Slot(0);
 
   /** The budget that a whole block has even if the estimates allow less. */
-  private long leastGas = SmallBundles.GAS;
+  private long leastGas = LEAST_GAS;
 
   private long gasPerBlock = Long.MAX_VALUE;
 
   /** The voting time that the last bundle with a whole block had. */
   private Duration wholeTime = Duration.ofMillis(800);
+
+  private final Supplier<Duration> blockTime;
+
+  BundleSizer(Supplier<Duration> blockTime) {
+    this.blockTime = blockTime;
+  }
 
   /** Returns the gas that fits in the blocks and in the remaining voting time; may be negative. */
   long budget(Duration left) {
@@ -71,7 +86,15 @@ final class BundleSizer {
 
   /** Returns the budget that the next whole block is likely to have, but never a tiny one. */
   long bundleGas() {
-    return Math.max(budget(wholeTime), SmallBundles.GAS);
+    return Math.max(budget(wholeTime), LEAST_GAS);
+  }
+
+  /**
+   * Returns whether fixed latency takes most of a bundle's time. If such a bundle is late, a
+   * smaller one with a new plan would be late too.
+   */
+  boolean isSmall(long gas) {
+    return gas <= Math.max(leastGas, LEAST_GAS);
   }
 
   private long withinBlock(long gas) {
@@ -107,8 +130,34 @@ final class BundleSizer {
 
   /** Learns from a commit, which took this long from the start of its planning. */
   void committed(long gas, Duration took) {
+    if (!isMeasured) {
+      // A machine that is slow at its first bundle is probably slow at executing gas too.
+      var slowness = Math.clamp(took.toMillis() / expectedMillis(gas), 1, 2);
+      fixedMillis *= slowness;
+      millisPerGas *= slowness;
+    }
     correct(gas, Math.clamp(took.toMillis() / expectedMillis(gas), MIN_RATIO, MAX_RATIO));
-    leastGas = SmallBundles.GAS;
+    raiseLeastGas();
+  }
+
+  /**
+   * Learns from a small bundle that missed its block, but whose plan still held in a later one.
+   *
+   * @param left the voting time that the bundle had for the block that it missed
+   */
+  void committedInLaterBlock(long gas, Duration left) {
+    // The time includes a wait for that block, so it shows only that the first one was missed.
+    if (gas <= budget(left)) {
+      correct(gas, MAX_RATIO);
+    }
+    raiseLeastGas();
+  }
+
+  private void raiseLeastGas() {
+    // The more of a block that latency takes, the less a bundle's size decides whether it is late.
+    var distance = Math.min(1, 5.0 * roundTrip / blockTime.get().toMillis());
+    var most = Math.max(LEAST_GAS, (long) (LEAST_GAS_IF_DISTANT * distance));
+    leastGas = Math.clamp(leastGas * 5 / 4, LEAST_GAS, most);
   }
 
   /** Learns from a bundle that ran out of time or block space. */
@@ -128,6 +177,7 @@ final class BundleSizer {
    * @param ratio the measured time divided by the expected time
    */
   private void correct(long gas, double ratio) {
+    isMeasured = true;
     var expected = expectedMillis(gas);
     var correction = expected * (Math.sqrt(ratio) - 1);
     var size = gas / EVEN_GAS;

@@ -19,7 +19,6 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.scp.LegBudget;
-import network.superblock.protocol.scp.SmallBundles;
 import network.superblock.xtqueue.domain.scheduler.PlannedRollup.NextBlock;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 
@@ -45,7 +44,7 @@ final class RollupGroup {
 
   final SortedSet<ChainId> chains;
   final Penalties penalties = new Penalties();
-  final BundleSizer sizer = new BundleSizer();
+  final BundleSizer sizer = new BundleSizer(this::blockTime);
 
   /** The xTs that are throttled alike, because they share a tier and a penalty level. */
   private record Demand(Tier tier, int penaltyLevel) {}
@@ -230,7 +229,7 @@ final class RollupGroup {
         offenders.add(xt);
       }
     }
-    var bundle = planner.bundle();
+    var bundle = planner.bundle().map(it -> isSmall(it) ? it : it.abortingIfLate());
     bundle.ifPresent(_ -> sizer.planned(planner.fullBlockGasLimits()));
     if (bundle.isEmpty() && failed.isEmpty()) {
       // No further xT fits in the bytes that a rollup's batcher allows for this block, so wait for
@@ -242,8 +241,7 @@ final class RollupGroup {
     var gas = attempt.draftGas() + Batch.gasOf(plan.xts());
     var isGivenUp =
         !sizer.hasTimeToVote(gas, Duration.between(now, attempt.votesUntil()))
-            && !(lateness instanceof Lateness.Late
-                && bundle.filter(SmallBundles::isSmall).isPresent());
+            && !(lateness instanceof Lateness.Late && bundle.filter(this::isSmall).isPresent());
     if (!offenders.isEmpty()) {
       charge(offenders, Set.of(), attempt.costAt(now), now);
     } else if (isGivenUp) {
@@ -252,12 +250,22 @@ final class RollupGroup {
     return bundle.filter(_ -> !isGivenUp);
   }
 
+  private boolean isSmall(Bundle bundle) {
+    return bundle.size() == 1
+        || sizer.isSmall(bundle.xts().stream().mapToLong(LegBudget::gasLimitOf).sum());
+  }
+
   /** Updates the throughput estimate and the xTs' penalties after a bundle commits or fails. */
   void ended(AttemptOutcome outcome, Attempt attempt, List<PendingXt> xts, Instant now) {
     var gas = attempt.draftGas() + Batch.gasOf(xts);
     switch (outcome) {
       case AttemptOutcome.Committed _ -> {
-        sizer.committed(gas, Duration.between(attempt.beganAt(), now).minus(attempt.sealWait()));
+        var from = attempt.beganAt().plus(attempt.sealWait());
+        if (now.isBefore(attempt.dueAt().plus(blockTime().dividedBy(2)))) {
+          sizer.committed(gas, Duration.between(from, now));
+        } else {
+          sizer.committedInLaterBlock(gas, Duration.between(from, attempt.votesUntil()));
+        }
         triedAt = now;
         lateness = attempt.isFull() ? lateness.afterFullBundle() : new Lateness.OnTime();
         xts.forEach(xt -> recordDemand(xt, now.plus(ACTIVE_FOR)));

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.scp.SmallBundles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +19,8 @@ class BundleSizerTest {
   private static final Duration VOTING_TIME = Duration.ofMillis(1_200);
   private static final long MILLIS_TO_WITHDRAWAL = 1_400;
 
-  private final BundleSizer sizer = new BundleSizer();
+  private Duration blockTime = Duration.ofSeconds(2);
+  private final BundleSizer sizer = new BundleSizer(() -> blockTime);
   private final Random random = new Random(1);
 
   /** An attempt takes these milliseconds, times a factor with this standard deviation. */
@@ -51,6 +51,14 @@ class BundleSizerTest {
   @Test
   void aSlowMachineLosesAtMostThreeBlocksAtTheStart() {
     assertThat(rush(new Machine(700, 80, 0), 40)).filteredOn(it -> it == 0).hasSizeLessThan(4);
+  }
+
+  @Test
+  void oneSwapOnASlowMachineKeepsTheFirstBundleOfARushInTime() {
+    var machine = new Machine(700, 80, 0);
+    sizer.committed(SWAP, timeOf(machine, 1));
+
+    assertThat(rush(machine, 10)).doesNotContain(0L);
   }
 
   @ParameterizedTest
@@ -92,7 +100,37 @@ class BundleSizerTest {
 
     sizer.committed(SWAP, Duration.ofSeconds(3));
 
-    assertThat(sizer.budgetOfWholeBlock(VOTING_TIME, SLOT)).isEqualTo(SmallBundles.GAS);
+    assertThat(sizer.budgetOfWholeBlock(VOTING_TIME, SLOT)).isEqualTo(3_000_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"40, 1, 3000000", "100, 1, 4500000", "240, 1, 9000000", "120, 2, 3000000"})
+  void commitsRaiseTheLeastBudgetInProportionToTheRoundTrip(
+      int roundTrip, int seconds, long budget) {
+    blockTime = Duration.ofSeconds(seconds);
+    for (var i = 0; i < 10; i++) {
+      sizer.started(SLOT, Duration.ofMillis(roundTrip));
+    }
+    rush(new Machine(2_000, 80, 0), 20);
+
+    for (var i = 0; i < 6; i++) {
+      sizer.committedInLaterBlock(SWAP, VOTING_TIME);
+    }
+
+    assertThat(sizer.budgetOfWholeBlock(VOTING_TIME, SLOT)).isEqualTo(budget);
+    assertThat(sizer.isSmall(budget)).isTrue();
+    assertThat(sizer.isSmall(budget + 1)).isFalse();
+  }
+
+  @Test
+  void aCommitInALaterBlockCountsAsLateOnlyIfTheBundleWasExpectedInTime() {
+    var atFirst = sizer.budget(VOTING_TIME);
+
+    sizer.committedInLaterBlock(atFirst + SWAP, VOTING_TIME);
+    assertThat(sizer.budget(VOTING_TIME)).isEqualTo(atFirst);
+
+    sizer.committedInLaterBlock(atFirst, VOTING_TIME);
+    assertThat(sizer.budget(VOTING_TIME)).isLessThan(atFirst - SWAP);
   }
 
   @Test

@@ -39,6 +39,8 @@ import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 import network.superblock.xtqueue.domain.scheduler.planning.ToyRollups;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of docs/spec/queue.md, "Plans", and docs/policy/order.md, "Bundles". */
 class OfferSchedulerTest {
@@ -308,6 +310,17 @@ class OfferSchedulerTest {
     scene.nextSlot();
     scene.submit(GOOD, ASKING);
     assertThat(scene.offer().bundle().ids()).containsExactly(throttled);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 2000000, false", "3, 500000, false", "4, 500000, true"})
+  void onlyASmallBundleMayRunInALaterBlock(int xts, int gas, boolean abortsIfLate) {
+    IntStream.range(0, xts).forEach(_ -> scene.submit(GOOD, ASKING, gas, B));
+
+    var bundle = scene.offer().bundle();
+
+    assertThat(bundle.size()).isEqualTo(xts);
+    assertThat(bundle.abortsIfLate()).isEqualTo(abortsIfLate);
   }
 
   @Test
