@@ -33,6 +33,10 @@ public final class Transactions implements BindingSource {
   /** Notes the deadline that all of an xT's transactions carry. Any other xT is not bound. */
   public void bind(XtRequest xt, Instant deadline) {
     bindings.put(xt.id(), new XtBinding(xt.id().hash(), deadline));
+  }
+
+  /** Notes that an xT's transactions have a binding, which keeps them out of mempool sections. */
+  public void markBound(XtRequest xt) {
     xt.transactions().forEach(leg -> bound.addAll(leg.transactions()));
   }
 

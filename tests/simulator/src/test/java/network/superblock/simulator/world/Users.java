@@ -146,6 +146,10 @@ final class Users {
   /** Submits the xT with the tip that ranks it. Returns false if the queue is down. */
   boolean submitOnce(XtRequest xt, int tip, Duration expiresIn) {
     submitted.put(xt.id(), xt);
+    // A binding is part of the signed bytes, so a leg has it even while the queue is down.
+    if (kinds.get(xt.id()) != XtKind.UNBOUND) {
+      world.stage().transactions().markBound(xt);
+    }
     return world.queue().run(() -> bindAndSubmit(xt, tip, expiresIn));
   }
 
