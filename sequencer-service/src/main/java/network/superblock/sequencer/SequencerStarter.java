@@ -167,7 +167,7 @@ public final class SequencerStarter {
       var sequencer = new Sequencer(rules, head.head(), head.timestamp(), recent.stored(), stored);
       loop.complete(
           new SequencerLoop(
-              sequencer, source, inbox, threads::submit, journal, outbox, clock, monitor));
+              sequencer, source, inbox, threads::submit, journal, recent, outbox, clock, monitor));
       source.begin(head, inbox::at);
       run.opened(new SequencerInputReader(topics, rules, signatures, inbox, preconfirmer, clock));
     } catch (InterruptedException _) {

@@ -1,5 +1,7 @@
 package network.superblock.simulator.sequencer;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -265,9 +267,13 @@ public final class SequencerProcess {
     process.at(
         attributes.timestamp(),
         () -> {
-          if (plan == plans) {
-            on(new SequencerInput.BlockDue(attributes));
+          if (plan != plans) {
+            return;
           }
+          if (!sequencer.holdsClaim()) {
+            on(new SequencerInput.LastCandidateRead(requireNonNull(file.get()).voted()));
+          }
+          on(new SequencerInput.BlockDue(attributes));
         });
   }
 
