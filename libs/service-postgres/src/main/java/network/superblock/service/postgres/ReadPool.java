@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import network.superblock.service.http.ReadQueue;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -52,7 +54,14 @@ public final class ReadPool {
     volatile boolean hasLeft;
   }
 
-  private final Map<Connection, Reader> readers = Collections.synchronizedMap(new WeakHashMap<>());
+  /**
+   * A reader's use of a connection.
+   *
+   * @param delivered completes when the call that gives the reader the connection has returned
+   */
+  private record Loan(Reader reader, CompletableFuture<Boolean> delivered) {}
+
+  private final Map<Connection, Loan> loans = Collections.synchronizedMap(new WeakHashMap<>());
   private final PooledSessions sessions;
   private final ConnectionPool pool;
 
@@ -99,16 +108,38 @@ public final class ReadPool {
         BLOCKED_READER.isBound()
             ? Optional.of(BLOCKED_READER.get())
             : context.<Reader>getOrEmpty(Reader.class);
-    return reader.map(it ->
-        pool.create()
-            .retryWhen(NEXT_CONNECTION)
-            .doOnNext(pooled -> readers.put((Connection) ((Wrapped<?>) pooled).unwrap(), it)));
+    return reader.map(it -> Mono.defer(() -> lendTo(it)));
+  }
+
+  /**
+   * Acquires a connection, and gives it to the reader or, if that has cancelled, back to the pool.
+   */
+  private Mono<Connection> lendTo(Reader reader) {
+    // The cache keeps a cancellation from the pool, which would release the connection even if the
+    // reader has just received it.
+    var acquired = pool.create().retryWhen(NEXT_CONNECTION).cache();
+    var isClaimed = new AtomicBoolean();
+    var loan = new Loan(reader, new CompletableFuture<>());
+    return acquired
+        .filter(_ -> !isClaimed.getAndSet(true))
+        .doOnNext(pooled -> loans.put((Connection) ((Wrapped<?>) pooled).unwrap(), loan))
+        .doAfterTerminate(() -> loan.delivered().complete(true))
+        .doOnCancel(() -> {
+          if (!isClaimed.getAndSet(true)) {
+            acquired.onErrorComplete().subscribe(PooledSessions::close);
+          }
+        });
   }
 
   /** Keeps a connection out of the pool until the statement of a reader that has left is over. */
   private Mono<Void> takeBack(Connection connection) {
-    var reader = readers.remove(connection);
-    var idle = reader != null && reader.hasLeft ? stopStatement(connection) : Mono.<Void>empty();
+    var loan = loans.remove(connection);
+    // A reader that leaves while it receives the connection releases it first, and then still sends
+    // its statement. The ping must not overtake that statement.
+    var idle =
+        loan != null && loan.reader().hasLeft
+            ? Mono.fromFuture(loan.delivered()).flatMap(_ -> stopStatement(connection))
+            : Mono.<Void>empty();
     return idle.then(Mono.defer(() -> sessions.takeBack(connection)));
   }
 

@@ -1,8 +1,12 @@
 package network.superblock.service.postgres;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.r2dbc.spi.ConnectionFactory;
+import io.r2dbc.spi.Result;
+import io.r2dbc.spi.Wrapped;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +34,7 @@ import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /** Public reads that never finish neither take a service's connections nor outlive their caller. */
 @Timeout(120)
@@ -127,6 +132,44 @@ class ReadPoolIT {
   }
 
   @Test
+  void aStatementThatIsSentJustAfterItsReaderHasLeftEndsToo() {
+    var leaves = Sinks.empty();
+    var late =
+        service
+            .getBean(DatabaseClient.class)
+            .inConnectionMany(connection -> {
+              var results = connection.createStatement(ENDLESS + " AS late").execute();
+              leaves.emitEmpty(Sinks.EmitFailureHandler.FAIL_FAST);
+              return Flux.from(results).flatMap(Result::getRowsUpdated);
+            });
+    ReadPool.run(late).takeUntilOther(leaves.asMono()).blockLast(TIMEOUT);
+
+    var reads = endlessReads(ReadPool.SIZE);
+    try {
+      awaitCount(SLEEPING + " AND query NOT LIKE '%AS late'", ReadPool.SIZE);
+    } finally {
+      reads.forEach(it -> it.cancel(true));
+    }
+  }
+
+  @Test
+  void aReaderThatLeavesAsItGetsItsConnectionSharesItWithNobody() {
+    // `next` cancels its source as soon as it has the connection.
+    var acquire = ReadPool.run(service.getBean(ConnectionFactory.class).create()).next();
+    var connections =
+        IntStream.range(0, ReadPool.SIZE)
+            .mapToObj(_ -> requireNonNull(acquire.block(TIMEOUT)))
+            .toList();
+    try {
+      assertThat(connections)
+          .map(it -> (Object) ((Wrapped<?>) it).unwrap())
+          .doesNotHaveDuplicates();
+    } finally {
+      connections.forEach(PooledSessions::close);
+    }
+  }
+
+  @Test
   void theFirstReadSucceedsAfterPostgresHasClosedEveryConnection() {
     var reads = endlessReads(ReadPool.SIZE);
     awaitSleeping(ReadPool.SIZE);
@@ -152,13 +195,17 @@ class ReadPoolIT {
   }
 
   private static void awaitSleeping(long statements) {
+    awaitCount(SLEEPING, statements);
+  }
+
+  private static void awaitCount(String from, long rows) {
     var count =
         service
             .getBean(DatabaseClient.class)
-            .sql("SELECT count(*) " + SLEEPING)
+            .sql("SELECT count(*) " + from)
             .mapValue(Long.class)
             .one();
-    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(count.block()).isEqualTo(statements));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(count.block()).isEqualTo(rows));
   }
 
   private static Mono<Void> sql(String statement) {
