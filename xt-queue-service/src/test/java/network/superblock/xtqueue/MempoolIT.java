@@ -276,7 +276,11 @@ class MempoolIT {
     var xts = LongStream.range(0, 4).mapToObj(nonce -> submit(xt(nonce))).toList();
     scene.deferChecks();
 
-    scene.settleFor(xts.getFirst(), 2 * GAS);
+    // The slot stays open. The jump of the clock to its end would time out the next plan, whose xTs
+    // would then be simulated alone.
+    publisher.awaitStart(xts.getFirst());
+    publisher.hasUsed(xts.getFirst(), 2 * GAS);
+    publisher.votesFor(xts.getFirst());
     publisher.passTimeUntil(() -> client.xts().get(xts.get(2)).heldBack() == null);
     assertThat(client.xts().get(xts.get(3)).heldBack()).isTrue();
     assertThat(scene.reputationOf(wallet)).isZero();
