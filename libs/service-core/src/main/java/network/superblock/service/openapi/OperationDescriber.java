@@ -18,6 +18,7 @@ import io.swagger.v3.oas.models.parameters.Parameter;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.api.Problem;
@@ -107,8 +108,21 @@ final class OperationDescriber implements GlobalOperationComponentsCustomizer {
       case "signer", "address" -> JsonSchemas.stringOf(Address.class);
       case "block", "id" ->
           JsonSchemas.typed("string").pattern("^(latest|[0-9]{1,19}|0x[0-9a-fA-F]{64})$");
-      default -> parameter.getSchema();
+      default -> withoutNull(parameter.getSchema());
     };
+  }
+
+  /**
+   * Removes the type {@code null}, which springdoc adds for a {@code @Nullable} argument. A request
+   * can omit a parameter, but cannot make it null.
+   */
+  private static Schema<?> withoutNull(Schema<?> schema) {
+    if (schema.getTypes() != null) {
+      var types = new LinkedHashSet<>(schema.getTypes());
+      types.remove("null");
+      schema.setTypes(types);
+    }
+    return schema;
   }
 
   /**

@@ -90,7 +90,7 @@ class HttpTest {
     @GetMapping("/list")
     Page<Integer> list(
         @RequestParam(required = false) Integer limit,
-        @RequestParam(required = false) String cursor) {
+        @RequestParam(required = false) @Nullable String cursor) {
       var request = PageRequest.of(limit, cursor);
       var from = request.after().map(Cursor::asLong).orElse(0L).intValue();
       var all = List.of(1, 2, 3, 4, 5);
@@ -115,7 +115,7 @@ class HttpTest {
 
     @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
     Flux<ServerSentEvent<String>> events(
-        @RequestHeader(name = "Last-Event-ID", required = false) String last) {
+        @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String last) {
       return streams.after(EventStreams.lastEventId(last, 0), events, news);
     }
   }
@@ -259,6 +259,17 @@ class HttpTest {
     assertThat(schemas.at("/IntegerPage/required").toString()).isEqualTo("[\"items\"]");
     assertThat(schemas.at("/IntegerPage/properties/next").findValuesAsString("type"))
         .containsExactly("string");
+  }
+
+  @Test
+  void describesAnOptionalParameterAsNeverNull() throws Exception {
+    var paths = json(get("/v3/api-docs")).get("paths");
+    assertThat(List.of("/~1list/get/parameters/1", "/~1events/get/parameters/0"))
+        .map(paths::at)
+        .allSatisfy(parameter -> {
+          assertThat(parameter.required("required").asBoolean()).isFalse();
+          assertThat(parameter.at("/schema/type").toString()).isEqualTo("\"string\"");
+        });
   }
 
   @Test
