@@ -6,6 +6,7 @@ import io.r2dbc.postgresql.api.PostgresqlConnection;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactoryOptions;
+import io.r2dbc.spi.R2dbcException;
 import io.r2dbc.spi.R2dbcTimeoutException;
 import io.r2dbc.spi.ValidationDepth;
 import io.r2dbc.spi.Wrapped;
@@ -20,7 +21,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.superblock.service.http.ReadQueue;
 import org.reactivestreams.Publisher;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
@@ -48,6 +52,21 @@ public final class ReadPool {
   private static final Duration GRACE = Duration.ofMillis(50);
 
   private static final ScopedValue<Reader> BLOCKED_READER = ScopedValue.newInstance();
+
+  private static final String QUERY_CANCELED = "57014";
+
+  private static final Logger log = LoggerFactory.getLogger(ReadPool.class);
+
+  static {
+    // Spring reads the result of a cancelled statement without an error handler. Reactor would log
+    // a stack trace each time, so any caller could fill the log by disconnecting.
+    Hooks.onErrorDropped(failure -> {
+      if (!(failure.getCause() instanceof R2dbcException cause
+          && QUERY_CANCELED.equals(cause.getSqlState()))) {
+        log.error("A failure had no subscriber to handle it", failure);
+      }
+    });
+  }
 
   /** The subscriber of a public read. */
   private static final class Reader {
@@ -88,6 +107,8 @@ public final class ReadPool {
       var reader = new Reader();
       return Flux.from(read)
           .doOnCancel(() -> reader.hasLeft = true)
+          // Leaving interrupts a blocking read, which is not a fault of the service.
+          .onErrorResume(_ -> reader.hasLeft, _ -> Mono.never())
           .contextWrite(context -> context.put(Reader.class, reader));
     });
   }

@@ -4,6 +4,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.Result;
 import io.r2dbc.spi.Wrapped;
@@ -27,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.web.reactive.function.server.RouterFunction;
@@ -91,7 +96,11 @@ class ReadPoolIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"endless", "blocking"})
-  void aStatementEndsWhenItsCallerLeaves(String path) throws IOException {
+  void aStatementEndsQuietlyWhenItsCallerLeaves(String path) throws IOException {
+    var logged = new ListAppender<ILoggingEvent>();
+    logged.start();
+    var root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    root.addAppender(logged);
     var url = RunningService.of(service).base();
     try (var socket = new Socket(url.getHost(), url.getPort())) {
       var request = "GET /api/v1/" + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
@@ -99,6 +108,10 @@ class ReadPoolIT {
       awaitSleeping(1);
     }
     awaitSleeping(0);
+
+    assertThat(http().get("/api/v1/quick").status()).isEqualTo(200);
+    root.detachAppender(logged);
+    assertThat(logged.list).noneMatch(event -> event.getLevel().equals(Level.ERROR));
   }
 
   @Test
