@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import network.superblock.service.lifecycle.DependencyMonitor;
 import network.superblock.testkit.RawHttp;
@@ -55,6 +56,8 @@ class ReadPoolIT {
   private static final String SLEEPING =
       "FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND datname = current_database()";
 
+  private static final AtomicInteger CALLERS = new AtomicInteger();
+
   private static ConfigurableApplicationContext service;
 
   @BeforeAll
@@ -62,7 +65,11 @@ class ReadPoolIT {
     var database = SharedPostgres.databaseOf(ReadPoolIT.class);
     service =
         RepositoriesIT.start(
-            Map.of(PostgresSettings.URL, database.url()),
+            Map.of(
+                PostgresSettings.URL,
+                database.url(),
+                "superblock.security.limit.trusted-proxies",
+                "1"),
             context -> context.registerBean(RouterFunction.class, ReadPoolIT::routes));
     service.getBean(DependencyMonitor.class).opened().toCompletableFuture().join();
   }
@@ -103,7 +110,9 @@ class ReadPoolIT {
     root.addAppender(logged);
     var url = RunningService.of(service).base();
     try (var socket = new Socket(url.getHost(), url.getPort())) {
-      var request = "GET /api/v1/" + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+      var request =
+          "GET /api/v1/%s HTTP/1.1\r\nHost: localhost\r\nX-Forwarded-For: %s\r\n\r\n"
+              .formatted(path, newCaller());
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       awaitSleeping(1);
     }
@@ -226,6 +235,11 @@ class ReadPoolIT {
   }
 
   private static RawHttp http() {
-    return RunningService.of(service).raw();
+    return RunningService.of(service).raw().with("X-Forwarded-For", newCaller());
+  }
+
+  /** A caller whose slow reads have used up its database time would have to wait for the next. */
+  private static String newCaller() {
+    return "192.0.2." + CALLERS.incrementAndGet();
   }
 }
