@@ -22,7 +22,8 @@ import tools.jackson.core.JacksonException;
 /**
  * Briefly repeats the queue's refusal of a quote for all similar requests, so that most refusals of
  * a rush never reach the queue. It runs after {@code Admission}, which lets it read the body again.
- * Signed requests always pass, because only their service knows whether it already has them.
+ * Signed requests always pass, because they have a higher limit, and their service may have them
+ * already.
  */
 @Component
 final class RepeatedRefusals implements WebFilter {
@@ -40,7 +41,8 @@ final class RepeatedRefusals implements WebFilter {
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
     var request = exchange.getRequest();
     if (!request.getMethod().equals(HttpMethod.POST)
-        || !request.getPath().value().equals("/api/v1/xts/prepare")) {
+        || !request.getPath().value().equals("/api/v1/xts/prepare")
+        || request.getQueryParams().containsKey("signed")) {
       return chain.filter(exchange);
     }
     exchange.getResponse().beforeCommit(() -> remember(exchange));

@@ -112,6 +112,7 @@ class RepeatedRefusalsTest {
 
           assertThat(forKey.post(PREPARE, callOn(4)).status()).isEqualTo(200);
           assertThat(forAddress.post(PREPARE, callOn(5)).status()).isEqualTo(200);
+          assertThat(forAddress.post(PREPARE + "?signed=true", callOn(4)).status()).isEqualTo(200);
           assertThat(forAddress.post(PREPARE, callOn(4)).status()).isEqualTo(503);
           assertThat(forKey.post(PREPARE, callOn(5)).status()).isEqualTo(503);
         });

@@ -5,7 +5,7 @@ import network.superblock.api.xt.UnsignedXt;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
 
-/** Has the queue prepare the relayer's xTs. */
+/** Has the queue prepare the xTs of signed orders and sponsored transactions. */
 final class Preparation {
 
   private Preparation() {}
@@ -17,12 +17,12 @@ final class Preparation {
   static PreparedXt of(
       SuperblockClient network, String caller, boolean checkFunds, UnsignedXt calls) {
     try {
-      return network.xts().prepareFor(caller, checkFunds, calls);
+      return network.xts().prepareSignedFor(caller, checkFunds, calls);
     } catch (ApiException.Refused e) {
       if (calls.quote() == null || !e.is("malformed-body")) {
         throw e;
       }
-      return network.xts().prepareFor(caller, checkFunds, calls.withQuote(null));
+      return network.xts().prepareSignedFor(caller, checkFunds, calls.withQuote(null));
     }
   }
 }

@@ -144,7 +144,9 @@ final class Sponsor {
    * sends the call right away, it is not simulated again.
    */
   Optional<Long> estimate(String caller, ChainId home, UnsignedCall call) {
-    return limited(() -> prepare(caller, xtOf(home, call)))
+    var calls = xtOf(home, call);
+    return limited(
+            () -> ask(() -> network.xts().prepareFor(caller, /* checkFunds= */ false, calls)))
         .map(prepared -> {
           var gas = gasOf(requireNonNull(prepared.legs())).estimate();
           Optional.ofNullable(prepared.quote())
@@ -270,7 +272,10 @@ final class Sponsor {
     return new UnsignedXt(List.of(new UnsignedLeg(home, calls)), null, key);
   }
 
-  /** Has the queue simulate an xT. Returns empty if its calls reach only one rollup. */
+  /**
+   * Has the queue prepare a signed transaction's xT. Returns empty if its calls reach only one
+   * rollup.
+   */
   private Optional<PreparedXt> prepare(String caller, UnsignedXt calls) {
     return ask(() -> Preparation.of(network, caller, /* checkFunds= */ false, calls));
   }

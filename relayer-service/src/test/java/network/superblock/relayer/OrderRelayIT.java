@@ -341,6 +341,14 @@ class OrderRelayIT {
   }
 
   @Test
+  void aSignedOrderIsTakenWhileQuotesAreRefused() {
+    queue.isBusy = true;
+
+    assertThat(quote(route())).isInstanceOf(RelayResult.Overloaded.class);
+    assertThat(post(quoted(SIGNED))).isInstanceOf(RelayResult.Relayed.class);
+  }
+
+  @Test
   void aQuoteResetsTheBridgesAllowanceOnlyIfItFailsOtherwise() {
     assertThat(quote(route()))
         .isInstanceOfSatisfying(

@@ -106,7 +106,10 @@ final class ScriptedNetwork implements AutoCloseable {
   /** Requests whose path ends with this segment get a 503. */
   volatile String overloaded = "";
 
-  /** The problem type of that 503. */
+  /** Whether the queue refuses quotes, but still prepares the xTs of signed requests. */
+  volatile boolean isBusy;
+
+  /** The problem type of those 503s. */
   volatile String refusal = "overloaded";
 
   private static final Address ORDERS = OrdersContract.address(Samples.MAILBOX);
@@ -144,9 +147,11 @@ final class ScriptedNetwork implements AutoCloseable {
         String.join(
             " ", call, headers.getFirst(RelayHeaders.CALLER), headers.getFirst(RelayHeaders.USER)));
     var request = exchange.getRequestBody().readAllBytes();
-    var waits = "wait=COMMITTED".equals(exchange.getRequestURI().getQuery());
+    var query = String.valueOf(exchange.getRequestURI().getQuery());
+    var waits = query.equals("wait=COMMITTED");
+    var isQuote = call.equals("prepare") && !query.contains("signed=true");
     Object response =
-        call.equals(overloaded)
+        call.equals(overloaded) || (isQuote && isBusy)
             ? problem(refusal, 503)
             : switch (call) {
               case "prepare" -> prepare(ApiJson.MAPPER.readValue(request, UnsignedXt.class));

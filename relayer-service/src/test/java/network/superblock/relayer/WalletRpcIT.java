@@ -108,6 +108,16 @@ class WalletRpcIT {
   }
 
   @Test
+  void aSignedTransactionIsTakenWhileEstimatesAreRefused() {
+    network.isBusy = true;
+
+    assertRetryable(() -> estimate(50), "Later");
+    send(crossing(50, 0, 10));
+
+    assertThat(network.simulations).hasValue(1);
+  }
+
+  @Test
   void anEstimateCountsOnlyBrieflyAndForItsOwnCallerSenderAndGas() {
     cancel(send(crossing(50, 0, 10)));
     List.of(51, 52, 53).forEach(this::estimate);

@@ -63,6 +63,7 @@ class ReplicasIT {
       bothAdmitAndOneOffers(publisher, one, other);
       aSubmissionWaitsAtTheOther(publisher, RunningService.of(second).raw());
       theOtherRefusesWhileTheLeaderReportsAnOverload(publisher, first, second);
+      aRelayerPreparesSignedRequestsWhileQuotesAreRefused(publisher, first, other);
       var waiting = offersAreOpenWhenTheLeaderStops(publisher, first, one, other);
       theOtherTakesOver(publisher, other, waiting);
       var left = offersAreOpenWhenTheLastOneStops(publisher, second, other);
@@ -159,6 +160,27 @@ class ReplicasIT {
             ApiException.Refused.class, refusal -> assertThat(refusal.is("unbound")).isTrue());
     network.clock().advance(Duration.ofSeconds(3));
     assertThat(other.xts().submit(late).getStatusCode().value()).isEqualTo(202);
+  }
+
+  private void aRelayerPreparesSignedRequestsWhileQuotesAreRefused(
+      TestPublisher publisher, ConfigurableApplicationContext leading, SuperblockClient other) {
+    var group = new TreeSet<>(List.of(A, C));
+    var backlog = new Backlog(group, 3, Map.of(new CallerName.IpAddress("127.0.0.1"), 4));
+    var user = new Wallet(35).address();
+    var calls = UnsignedXt.of(A, UnsignedCall.of(user, user, Bytes.EMPTY));
+    var stranger = other.xts();
+    var relayer = other.withApiKey("relayer").xts();
+
+    publisher.passTimeUntil(() -> {
+      network.clock().advance(Duration.ofMillis(200));
+      var overload = new Overload(network.clock().instant(), group, List.of(backlog));
+      leading.getBean(SharedOverload.class).publish(overload);
+      return isOverloaded(() -> relayer.prepareFor("192.0.2.1", true, calls));
+    });
+
+    assertThat(isOverloaded(() -> relayer.prepareSignedFor("192.0.2.1", true, calls))).isFalse();
+    assertThat(isOverloaded(() -> stranger.prepareSignedFor("192.0.2.1", true, calls))).isTrue();
+    network.clock().advance(Duration.ofSeconds(3));
   }
 
   private static XtSubmission.SubmittedLeg legOn(ChainId chain, XtRequest xt) {

@@ -86,6 +86,16 @@ public interface XtApi {
       @RequestBody UnsignedXt calls);
 
   /**
+   * Prepares the xT of a request that a relayer's client has already signed. A busy queue admits it
+   * like a signed xT, so that clients who got a quote can finish.
+   */
+  @PostExchange("/xts/prepare?signed=true")
+  PreparedXt prepareSignedFor(
+      @RequestHeader(RelayHeaders.CALLER) String caller,
+      @RequestParam boolean checkFunds,
+      @RequestBody UnsignedXt calls);
+
+  /**
    * Simulates calls for a relayer's client as {@link #prepareFor} does, and returns only their
    * results. A queue of the previous release prepares them in full.
    */

@@ -33,6 +33,11 @@ public record Overload(Instant at, Set<ChainId> rollups, List<Backlog> backlogs)
     return admits(chains, it -> it.admitsQuote(caller));
   }
 
+  /** Returns whether the queue prepares the xT of a request that the caller has already signed. */
+  public boolean admitsSigned(Set<ChainId> chains, CallerName caller) {
+    return admits(chains, it -> it.admitsXt(caller, 0));
+  }
+
   /** Returns whether any caller of this kind gets a quote for these rollups now. */
   public boolean admitsAnyQuote(Set<ChainId> chains, boolean isAnonymous) {
     return admits(chains, it -> it.admitsAnyQuote(isAnonymous));

@@ -98,7 +98,9 @@ class SimulationController implements DeclaresProblems {
               + " the calls reach through the router. With checkFunds=false the senders need no ether"
               + " for gas. Calls that carry the quote of an earlier response are not simulated if they"
               + " have its shape, unless simulate=true. With resultsOnly=true, the calls are always"
-              + " simulated, and the response has only their results, without transactions or fees.")
+              + " simulated, and the response has only their results, without transactions or fees."
+              + " With signed=true, a relayer with the role relay says that its client has signed the"
+              + " request already. A busy queue then admits it like a signed xT.")
   Mono<PreparedXt> prepare(
       @RequestBody UnsignedXt body,
       @Schema(allowableValues = {"standard", "ethers"}) @RequestParam(defaultValue = "standard")
@@ -106,6 +108,7 @@ class SimulationController implements DeclaresProblems {
       @RequestParam(defaultValue = "true") boolean checkFunds,
       @RequestParam(defaultValue = "false") boolean simulate,
       @RequestParam(defaultValue = "false") boolean resultsOnly,
+      @RequestParam(defaultValue = "false") boolean signed,
       ServerWebExchange exchange) {
     var wanted =
         switch (format) {
@@ -114,10 +117,11 @@ class SimulationController implements DeclaresProblems {
           default -> throw ProblemType.INVALID_PARAMETER.exception("format is standard or ethers");
         };
     var caller = Caller.of(exchange).name();
+    var user = new XtPreparer.User(caller, signed && Caller.of(exchange).isRelayed());
     var prepared =
         resultsOnly
             ? preparer.predict(caller, body)
-            : preparer.prepare(caller, body, wanted, checkFunds, simulate);
+            : preparer.prepare(user, body, wanted, checkFunds, simulate);
     return prepared
         .doOnError(
             e ->

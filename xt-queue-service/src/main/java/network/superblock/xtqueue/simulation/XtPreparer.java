@@ -46,6 +46,7 @@ import network.superblock.xtqueue.RollupDirectory.Registration;
 import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.SharedOverload;
 import network.superblock.xtqueue.admission.AdmissionResult;
+import network.superblock.xtqueue.admission.Overload;
 import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import network.superblock.xtqueue.postgres.ReportRepository;
@@ -67,6 +68,18 @@ import reactor.core.publisher.Mono;
  */
 @Component
 public final class XtPreparer {
+
+  /**
+   * The caller for whom calls are prepared.
+   *
+   * @param hasSigned whether a relayer prepares them for a request that the caller has signed
+   */
+  public record User(CallerName name, boolean hasSigned) {
+
+    boolean isAdmitted(Overload overload, Set<ChainId> chains) {
+      return hasSigned ? overload.admitsSigned(chains, name) : overload.admitsQuote(chains, name);
+    }
+  }
 
   private static final Duration LIFETIME = Duration.ofMinutes(10);
 
@@ -158,11 +171,10 @@ public final class XtPreparer {
    * Prepares an xT for signing, under the concurrency limit and timeout of a user's simulation.
    * Fails with a {@link SimulationException} or a {@link RefusedException}.
    *
-   * @param caller names the user
    * @param simulates whether to simulate the calls even if they carry a quote of their shape
    */
   public Mono<PreparedXt> prepare(
-      CallerName caller, UnsignedXt xt, Format format, boolean checksFunds, boolean simulates) {
+      User caller, UnsignedXt xt, Format format, boolean checksFunds, boolean simulates) {
     var quote = Quotes.fitting(xt).filter(it -> !simulates && hasOnlyActiveRollups(it));
     if (quote.isPresent()) {
       // A quote may overstate the gas. So only a simulation refuses calls, and it replaces the
@@ -184,7 +196,7 @@ public final class XtPreparer {
    */
   public Mono<PreparedXt> predict(CallerName caller, UnsignedXt xt) {
     return withPlan(
-        caller,
+        new User(caller, /* hasSigned= */ false),
         xt,
         /* checksFunds= */ false,
         unlessRefused(plan -> Mono.just(resultsOf(xt, plan))));
@@ -211,7 +223,7 @@ public final class XtPreparer {
 
   /** Prepares calls with the legs and the gas of a quote, and with the current nonces and fees. */
   private Mono<PreparedXt> fromQuote(
-      CallerName caller, UnsignedXt xt, XtQuote quote, Format format, boolean checksFunds) {
+      User caller, UnsignedXt xt, XtQuote quote, Format format, boolean checksFunds) {
     var quoted = Quotes.legsOf(xt, quote, mailboxes.mailboxOf(quote.chainId()).orElseThrow());
     var legs = quoted.stream().map(Quotes.QuotedLeg::leg).toList();
     var deadline = deadlineOf(xt, UNSIMULATED_LIFETIME);
@@ -219,7 +231,7 @@ public final class XtPreparer {
     admissionOf(caller).accept(legs);
     var unsafe = unsafeAlone.inQuoted(legs.getFirst());
     return simulator.forUser(
-        caller.value(),
+        caller.name().value(),
         simulation ->
             Flux.fromIterable(quoted)
                 .flatMapSequential(it -> simulation.nextBlock(it.leg().chainId()).map(it::in))
@@ -247,7 +259,7 @@ public final class XtPreparer {
    */
   public Mono<XtTrace> trace(CallerName caller, UnsignedXt xt) {
     return withPlan(
-        caller,
+        new User(caller, /* hasSigned= */ false),
         xt,
         /* checksFunds= */ true,
         plan -> traces.simulate(plan.simulation().lastRequests(), plan.reason().orElse(null)));
@@ -266,22 +278,23 @@ public final class XtPreparer {
   }
 
   private <T> Mono<T> withPlan(
-      CallerName caller, UnsignedXt xt, boolean checksFunds, Function<Plan, Mono<T>> work) {
+      User caller, UnsignedXt xt, boolean checksFunds, Function<Plan, Mono<T>> work) {
     return Mono.defer(() -> {
       requireAdmissible(xt.legs(), deadlineOf(xt, LIFETIME), /* mayGrow= */ xt.serveFrom() != null);
       var admission = admissionOf(caller);
       admission.accept(xt.legs());
       return simulator.forUser(
-          caller.value(), simulation -> plan(simulation, xt, admission, checksFunds).flatMap(work));
+          caller.name().value(),
+          simulation -> plan(simulation, xt, admission, checksFunds).flatMap(work));
     });
   }
 
   /** Returns a check that throws if the rollups of some legs are too busy for a caller's quote. */
-  private Consumer<List<UnsignedLeg>> admissionOf(CallerName caller) {
+  private Consumer<List<UnsignedLeg>> admissionOf(User caller) {
     var admitted = ConcurrentHashMap.<Set<ChainId>>newKeySet();
     // The simulation may add rollups to the xT, and each new set of rollups must admit it.
     return legs -> {
-      if (admitted.add(chainsOf(legs)) && !overload.current().admitsQuote(chainsOf(legs), caller)) {
+      if (admitted.add(chainsOf(legs)) && !caller.isAdmitted(overload.current(), chainsOf(legs))) {
         throw SimulationException.overloaded();
       }
     };
