@@ -2,9 +2,12 @@ package network.superblock.console;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.io.InputStream;
 import java.time.Duration;
+import java.util.Set;
 import network.superblock.api.ApiJson;
 import network.superblock.api.order.RelayHeaders;
+import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.QuoteRefusal;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.protocol.queue.CallerName;
@@ -28,6 +31,9 @@ import tools.jackson.core.JacksonException;
 @Component
 final class RepeatedRefusals implements WebFilter {
 
+  private static final String PREPARE = "/api/v1/xts/prepare";
+  private static final String QUOTE_ORDER = "/api/v1/orders/quote";
+
   /** This is far less than the time in which the rollups work off a full backlog. */
   private static final Duration LIFETIME = Duration.ofMillis(250);
 
@@ -41,7 +47,7 @@ final class RepeatedRefusals implements WebFilter {
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
     var request = exchange.getRequest();
     if (!request.getMethod().equals(HttpMethod.POST)
-        || !request.getPath().value().equals("/api/v1/xts/prepare")
+        || !Set.of(PREPARE, QUOTE_ORDER).contains(request.getPath().value())
         || request.getQueryParams().containsKey("signed")) {
       return chain.filter(exchange);
     }
@@ -74,8 +80,17 @@ final class RepeatedRefusals implements WebFilter {
         !request.getHeaders().containsHeader(HttpHeaders.AUTHORIZATION)
             || (relayedFor != null && CallerName.parse(relayedFor).isAnonymous());
     return DataBufferUtils.join(request.getBody())
-        .mapNotNull(body -> ApiJson.MAPPER.readValue(body.asInputStream(true), UnsignedXt.class))
-        .map(xt -> QuoteRefusal.of(xt, isAnonymous))
+        .map(body -> body.asInputStream(true))
+        .flatMap(body ->
+            request.getPath().value().equals(PREPARE)
+                ? read(body, UnsignedXt.class).map(xt -> QuoteRefusal.of(xt, isAnonymous))
+                // The relayer asks the queue about calls on the order's own rollup.
+                : read(body, UnsignedOrder.class)
+                    .map(order -> new QuoteRefusal(Set.of(order.chainId()), isAnonymous)))
         .onErrorComplete(JacksonException.class);
+  }
+
+  private static <T> Mono<T> read(InputStream body, Class<T> type) {
+    return Mono.justOrEmpty(ApiJson.MAPPER.readValue(body, type));
   }
 }

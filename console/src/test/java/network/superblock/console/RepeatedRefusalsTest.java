@@ -3,9 +3,11 @@ package network.superblock.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.math.BigInteger;
 import java.net.URI;
 import java.util.Map;
 import network.superblock.api.order.RelayHeaders;
+import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.QuoteRefusal;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
@@ -27,6 +29,7 @@ import reactor.netty.http.server.HttpServer;
 class RepeatedRefusalsTest {
 
   private static final String PREPARE = "/api/v1/xts/prepare";
+  private static final String QUOTE_ORDER = "/api/v1/orders/quote";
   private static final String REFUSE = "Refuse";
 
   private static DisposableServer queue;
@@ -55,6 +58,7 @@ class RepeatedRefusalsTest {
                 "server.port", "0",
                 "console.slot-service", url,
                 "console.xt-queue-service", url,
+                "console.relayer-service", url,
                 "console.block-store-service", url,
                 "console.superblock-service", url));
     var port = context.getEnvironment().getProperty("local.server.port");
@@ -116,6 +120,22 @@ class RepeatedRefusalsTest {
           assertThat(forAddress.post(PREPARE, callOn(4)).status()).isEqualTo(503);
           assertThat(forKey.post(PREPARE, callOn(5)).status()).isEqualTo(503);
         });
+  }
+
+  @Test
+  void aRefusalAlsoCoversTheQuotesOfOrdersOnItsRollup() {
+    await()
+        .untilAsserted(() -> {
+          console.with(REFUSE, "addresses").post(PREPARE, callOn(6));
+
+          assertThat(console.post(QUOTE_ORDER, orderOn(7)).status()).isEqualTo(200);
+          assertThat(console.post(QUOTE_ORDER, orderOn(6)).status()).isEqualTo(503);
+        });
+  }
+
+  private static UnsignedOrder orderOn(long chain) {
+    var any = Address.ZERO;
+    return new UnsignedOrder(new ChainId(chain), any, any, BigInteger.ONE, any, Bytes.EMPTY, null);
   }
 
   private static UnsignedXt callOn(long chain) {

@@ -124,9 +124,7 @@ class SimulationController implements DeclaresProblems {
             : preparer.prepare(user, body, wanted, checkFunds, simulate);
     return prepared
         .doOnError(
-            e ->
-                e instanceof SimulationException it
-                    && it.kind() == SimulationException.Kind.OVERLOADED,
+            SimulationException.class,
             _ -> markIfGeneral(QuoteRefusal.of(body, caller.isAnonymous()), exchange))
         .onErrorMap(XtPreparer.RefusedException.class, e -> refused(e.refusal()))
         .doOnNext(xt -> meters.simulated(outcomeOf(xt)))
@@ -135,7 +133,8 @@ class SimulationController implements DeclaresProblems {
 
   /** Lets the console repeat a refusal, if even a caller without an xT in flight would get it. */
   private void markIfGeneral(QuoteRefusal refusal, ServerWebExchange exchange) {
-    if (!overload.current().admitsAnyQuote(refusal.chains(), refusal.isAnonymous())) {
+    if (simulator.isSaturated()
+        || !overload.current().admitsAnyQuote(refusal.chains(), refusal.isAnonymous())) {
       exchange.getResponse().getHeaders().set(QuoteRefusal.HEADER, refusal.callers());
     }
   }

@@ -230,7 +230,7 @@ public final class XtPreparer {
     requireAdmissible(legs, deadline, /* mayGrow= */ false);
     admissionOf(caller).accept(legs);
     var unsafe = unsafeAlone.inQuoted(legs.getFirst());
-    return simulator.forUser(
+    return simulator.forQuotedUser(
         caller.name().value(),
         simulation ->
             Flux.fromIterable(quoted)
@@ -283,9 +283,12 @@ public final class XtPreparer {
       requireAdmissible(xt.legs(), deadlineOf(xt, LIFETIME), /* mayGrow= */ xt.serveFrom() != null);
       var admission = admissionOf(caller);
       admission.accept(xt.legs());
-      return simulator.forUser(
-          caller.name().value(),
-          simulation -> plan(simulation, xt, admission, checksFunds).flatMap(work));
+      Function<Simulation, Mono<T>> planned =
+          simulation -> plan(simulation, xt, admission, checksFunds).flatMap(work);
+      var name = caller.name().value();
+      return caller.hasSigned()
+          ? simulator.forQuotedUser(name, planned)
+          : simulator.forUser(name, planned);
     });
   }
 

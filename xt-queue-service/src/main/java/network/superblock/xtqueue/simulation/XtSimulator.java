@@ -35,6 +35,13 @@ public final class XtSimulator {
   /** The limit on concurrent simulations, of which one caller may use half. */
   private static final int CONCURRENCY = 2 * ApiLimits.SIMULATIONS_PER_CALLER;
 
+  /**
+   * The limit during an overload. Each commit lets a burst of quotes in, which would otherwise take
+   * the processor from the next bundle and make it late.
+   */
+  private static final int CONCURRENCY_IN_OVERLOAD =
+      Math.clamp(Runtime.getRuntime().availableProcessors(), 2, CONCURRENCY);
+
   /** The limit on queued simulations, each of which keeps its request in memory. */
   private static final int WAITING = 64;
 
@@ -58,14 +65,26 @@ public final class XtSimulator {
   private final PlanningNodes nodes;
   private final UnsafeAlone unsafeAlone;
   private final Timeouts timeouts;
+  private final RecentOverload overload;
   private final FairCalls users;
+  private final FairCalls usersInOverload;
+  private final FairCalls quotedUsers;
 
-  XtSimulator(PlanningNodes nodes, RollupMailboxes mailboxes, Optional<Timeouts> timeouts) {
+  XtSimulator(
+      PlanningNodes nodes,
+      RollupMailboxes mailboxes,
+      Optional<Timeouts> timeouts,
+      RecentOverload overload) {
+    this.overload = overload;
     this.nodes = nodes;
     this.unsafeAlone = new UnsafeAlone(mailboxes);
     this.timeouts = timeouts.orElse(Timeouts.DEFAULT);
     var target = this.timeouts.queueing().dividedBy(2);
     this.users = FairCalls.withShortQueue("user-simulation", CONCURRENCY, WAITING, target);
+    this.usersInOverload =
+        FairCalls.withShortQueue(
+            "user-simulation", CONCURRENCY_IN_OVERLOAD, WAITING, target.dividedBy(5));
+    this.quotedUsers = FairCalls.withShortQueue("user-preparation", CONCURRENCY, WAITING, target);
   }
 
   /**
@@ -83,6 +102,23 @@ public final class XtSimulator {
    * only if too many are waiting or the wait is too long. A client disconnect cancels it.
    */
   <T> Mono<T> forUser(String caller, Function<Simulation, Mono<T>> work) {
+    return Mono.defer(() -> run(overload.isRecent() ? usersInOverload : users, caller, work));
+  }
+
+  /** Returns whether an overload leaves no room for a new quote, whoever asks for it. */
+  public boolean isSaturated() {
+    return overload.isRecent() && usersInOverload.isSaturated();
+  }
+
+  /**
+   * Runs work as {@link #forUser} does, for a user who has a quote or has signed already. It never
+   * waits behind new quotes, because refusing it would waste the simulation that it follows.
+   */
+  <T> Mono<T> forQuotedUser(String caller, Function<Simulation, Mono<T>> work) {
+    return run(quotedUsers, caller, work);
+  }
+
+  private <T> Mono<T> run(FairCalls queue, String caller, Function<Simulation, Mono<T>> work) {
     var simulation = Mono.defer(() -> work.apply(new Simulation(nodes, Requester.user(caller))));
     return Mono.deferContextual(context -> {
       var disconnected = Sinks.<Boolean>one();
@@ -90,7 +126,7 @@ public final class XtSimulator {
       var hasBegun = new AtomicBoolean();
       var waitedTooLong =
           Mono.delay(timeouts.queueing()).filter(_ -> !hasBegun.get()).switchIfEmpty(Mono.never());
-      return users
+      return queue
           .run(
               caller,
               () -> {

@@ -3,6 +3,7 @@ package network.superblock.xtqueue.simulation;
 import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -15,9 +16,15 @@ class XtSimulatorTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
+  private boolean isOverloaded;
+
   @SuppressWarnings("NullAway") // No simulation of this test reaches a planning node.
   private final XtSimulator simulator =
-      new XtSimulator(null, null, Optional.of(new XtSimulator.Timeouts(LIMIT, LIMIT, LIMIT)));
+      new XtSimulator(
+          null,
+          null,
+          Optional.of(new XtSimulator.Timeouts(LIMIT, LIMIT, LIMIT)),
+          () -> isOverloaded);
 
   @Test
   void aUserWhoGetsNoPermitInTimeIsToldToComeBack() {
@@ -31,6 +38,46 @@ class XtSimulatorTest {
           .isThrownBy(() -> simulator.forUser("user", _ -> Mono.just("ran")).block(TIMEOUT))
           .satisfies(
               e -> assertThat(e.kind()).isEqualTo(SimulationException.Kind.BACKLOG_TOO_LONG));
+    } finally {
+      end.complete(Mono.empty());
+    }
+  }
+
+  @Test
+  void anOverloadLeavesOneSimulationPerCoreAndRoomForUsersWithAQuote() {
+    isOverloaded = true;
+    var cores = Math.max(2, Runtime.getRuntime().availableProcessors());
+    var end = new CompletableFuture<Mono<String>>();
+    try {
+      for (var user = 0; user < cores; user++) {
+        simulator.forUser("user " + user, _ -> end.join()).onErrorComplete().subscribe();
+      }
+
+      assertThat(simulator.forQuotedUser("late", _ -> Mono.just("ran")).block(TIMEOUT))
+          .isEqualTo("ran");
+      assertThatExceptionOfType(SimulationException.class)
+          .isThrownBy(() -> simulator.forUser("late", _ -> Mono.just("ran")).block(TIMEOUT));
+    } finally {
+      end.complete(Mono.empty());
+    }
+  }
+
+  @Test
+  void onlyManyCallersTogetherSaturateAnOverloadedSimulator() {
+    isOverloaded = true;
+    var end = new CompletableFuture<Mono<String>>();
+    try {
+      for (var quote = 0; quote < 20; quote++) {
+        simulator.forUser("greedy", _ -> end.join()).onErrorComplete().subscribe();
+      }
+      assertThatExceptionOfType(SimulationException.class)
+          .isThrownBy(() -> simulator.forUser("greedy", _ -> Mono.just("ran")).block(TIMEOUT));
+      assertThat(simulator.isSaturated()).isFalse();
+
+      for (var user = 0; user < 20; user++) {
+        simulator.forUser("user " + user, _ -> end.join()).onErrorComplete().subscribe();
+      }
+      await().atMost(TIMEOUT).until(simulator::isSaturated);
     } finally {
       end.complete(Mono.empty());
     }
