@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.api.ApiLimits;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
@@ -63,7 +64,7 @@ class XtSimulatorTest {
   }
 
   @Test
-  void onlyManyCallersTogetherSaturateAnOverloadedSimulator() {
+  void oneCallerAloneCannotSaturateAnOverloadedSimulator() {
     isOverloaded = true;
     var end = new CompletableFuture<Mono<String>>();
     try {
@@ -74,10 +75,15 @@ class XtSimulatorTest {
           .isThrownBy(() -> simulator.forUser("greedy", _ -> Mono.just("ran")).block(TIMEOUT));
       assertThat(simulator.isSaturated()).isFalse();
 
-      for (var user = 0; user < 20; user++) {
-        simulator.forUser("user " + user, _ -> end.join()).onErrorComplete().subscribe();
-      }
-      await().atMost(TIMEOUT).until(simulator::isSaturated);
+      // A waiting quote soon times out, so new callers keep arriving.
+      var users = new AtomicInteger();
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> {
+            var user = "user " + users.incrementAndGet();
+            simulator.forUser(user, _ -> end.join()).onErrorComplete().subscribe();
+            return simulator.isSaturated();
+          });
     } finally {
       end.complete(Mono.empty());
     }
