@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.sequencer.disk.BlockJournalFiles;
-import network.superblock.sequencer.disk.RecentHeadsFile;
 import network.superblock.sequencer.domain.Sequencer;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerEffect;
@@ -35,7 +34,6 @@ final class SequencerLoop {
   private final Inbox<SequencerInput> inbox;
   private final BiConsumer<Long, ClientCommand> client;
   private final BlockJournalFiles journal;
-  private final RecentHeadsFile recent;
   private final SequencerWriter outbox;
   private final InstantSource clock;
   private final SequencerMonitor monitor;
@@ -50,7 +48,6 @@ final class SequencerLoop {
       Inbox<SequencerInput> inbox,
       BiConsumer<Long, ClientCommand> client,
       BlockJournalFiles journal,
-      RecentHeadsFile recent,
       SequencerWriter outbox,
       InstantSource clock,
       SequencerMonitor monitor) {
@@ -59,7 +56,6 @@ final class SequencerLoop {
     this.inbox = inbox;
     this.client = client;
     this.journal = journal;
-    this.recent = recent;
     this.outbox = outbox;
     this.clock = clock;
     this.monitor = monitor;
@@ -92,10 +88,9 @@ final class SequencerLoop {
       if (input instanceof SequencerInput.NextBlockPlanned(var next)) {
         monitor.planned(next);
       }
-      if (input instanceof SequencerInput.BlockDue && !sequencer.holdsClaim()) {
-        take(new SequencerInput.LastCandidateRead(recent.readLastCandidate()));
-      }
-      take(input);
+      var now = clock.instant();
+      sequencer.on(input, now).forEach(effect -> execute(effect, now));
+      outbox.flush();
     }
     var now = clock.instant();
     source.needsClientsBlock(sequencer.needsClientsBlock());
@@ -113,12 +108,6 @@ final class SequencerLoop {
           nextTick = at;
           inbox.at(at, new SequencerInput.Ticked());
         });
-  }
-
-  private void take(SequencerInput input) {
-    var now = clock.instant();
-    sequencer.on(input, now).forEach(effect -> execute(effect, now));
-    outbox.flush();
   }
 
   private static boolean isForCommittedXts(ClientCommand command) {

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import network.superblock.clients.execution.ExecutionClient;
@@ -11,17 +13,22 @@ import network.superblock.clients.execution.WrongClientException;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.ClientThreads;
+import network.superblock.sequencer.building.ExclusiveClient;
 import network.superblock.sequencer.building.HeadSigner;
+import network.superblock.sequencer.building.JournaledCommands;
 import network.superblock.sequencer.building.TrialRunner;
 import network.superblock.sequencer.disk.BlockJournalFiles;
 import network.superblock.sequencer.disk.DataDirectory;
+import network.superblock.sequencer.disk.DataDirectoryLock;
 import network.superblock.sequencer.disk.RecentHeadsFile;
 import network.superblock.sequencer.domain.Sequencer;
+import network.superblock.sequencer.domain.api.JournalEntry;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerInput;
 import network.superblock.sequencer.domain.api.SequencerRules;
 import network.superblock.sequencer.domain.client.CommandResponse.HeadIs;
 import network.superblock.sequencer.domain.standalone.BlockClock;
+import network.superblock.sequencer.domain.standalone.OwnHeads;
 import network.superblock.sequencer.kafka.RegisteredSignatures;
 import network.superblock.sequencer.kafka.SequencerInputReader;
 import network.superblock.sequencer.kafka.SequencerWriter;
@@ -38,7 +45,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Starts or restarts the sequencer as soon as the execution client responds, even if Kafka is down.
- * A restart discards all in-memory state except the hashes of the recently sent blocks.
+ * A standalone sequencer first waits for its predecessor to stop. A restart discards all in-memory
+ * state.
  */
 @Component
 public final class SequencerStarter {
@@ -46,6 +54,7 @@ public final class SequencerStarter {
   private static final Logger log = LoggerFactory.getLogger(SequencerStarter.class);
   private static final InboxOptions INBOX =
       new InboxOptions("sequencer", /* capacity= */ 8192, /* maxBatch= */ 256);
+  private static final Duration LOCK_INTERVAL = Duration.ofMillis(100);
 
   private final SequencerRules rules;
   private final RegisteredSignatures signatures;
@@ -54,7 +63,7 @@ public final class SequencerStarter {
   private final TrialRunner trials;
   private final TopicClients topics;
   private final HeadSigner heads;
-  private final RecentHeadsFile recent;
+  private final DataDirectory data;
   private final BlockJournalFiles journal;
   private final BlockPreconfirmer preconfirmer;
   private final Duration blockTime;
@@ -81,7 +90,9 @@ public final class SequencerStarter {
     this.trials = trials;
     this.topics = topics;
     this.heads = heads;
-    this.recent = new RecentHeadsFile(data);
+    this.data = data;
+    // A damaged file must fail the service's start. Each run reads the file again.
+    var _ = new RecentHeadsFile(data);
     this.journal = new BlockJournalFiles(data);
     this.preconfirmer = preconfirmer;
     this.blockTime = blockClock.blockTime();
@@ -141,9 +152,17 @@ public final class SequencerStarter {
 
   private void begin(Run run, BlockSource source) {
     try {
-      // Read the journal first: a block that another process adds meanwhile is not a lost one.
+      if (rules.op().isEmpty()) {
+        acquire(run.opened(new DataDirectoryLock(data)));
+      }
+      var recent = new RecentHeadsFile(data);
       var stored = journal.entries();
       var head = head();
+      var sent = recent.stored();
+      if (mayShareClient() && OwnHeads.isForeign(head.head(), stored)) {
+        head = awaitStandstill(head);
+        sent = sent.withUnknownVote();
+      }
       log.info("the execution client's head is block {}", head.head());
       var outbox = run.opened(new SequencerWriter(topics, heads, recent));
       var loop = run.loop;
@@ -156,7 +175,7 @@ public final class SequencerStarter {
           run.opened(
               new ClientThreads(
                   builder,
-                  journal,
+                  new JournaledCommands(builder, journal, exclusive(head, stored, source)),
                   trials,
                   rules.buildsAhead(),
                   (number, response) ->
@@ -164,10 +183,10 @@ public final class SequencerStarter {
                           clock.instant(), new SequencerInput.ClientResponded(number, response))));
       // The event loop must close before the Kafka writer and execution client threads it uses.
       run.opened(inbox);
-      var sequencer = new Sequencer(rules, head.head(), head.timestamp(), recent.stored(), stored);
+      var sequencer = new Sequencer(rules, head.head(), head.timestamp(), sent, stored);
       loop.complete(
           new SequencerLoop(
-              sequencer, source, inbox, threads::submit, journal, recent, outbox, clock, monitor));
+              sequencer, source, inbox, threads::submit, journal, outbox, clock, monitor));
       source.begin(head, inbox::at);
       run.opened(new SequencerInputReader(topics, rules, signatures, inbox, preconfirmer, clock));
     } catch (InterruptedException _) {
@@ -175,6 +194,50 @@ public final class SequencerStarter {
     } catch (RuntimeException e) {
       source.failed("The sequencer could not start", e);
     }
+  }
+
+  private void acquire(DataDirectoryLock lock) throws InterruptedException {
+    if (!lock.tryAcquire()) {
+      standBy("another process is using " + data.path());
+      do {
+        Thread.sleep(LOCK_INTERVAL);
+      } while (!lock.tryAcquire());
+    }
+  }
+
+  /**
+   * Returns whether a process with another disk could produce blocks on this client. op-node
+   * chooses an OP rollup's producer, and anvil serves only the devnet.
+   */
+  private boolean mayShareClient() {
+    return rules.op().isEmpty() && rules.buildsAhead();
+  }
+
+  /** Returns the client's head, once no process with another disk is moving it. */
+  private HeadIs awaitStandstill(HeadIs first) throws InterruptedException {
+    var head = first;
+    while (true) {
+      Thread.sleep(OwnHeads.standstill(blockTime));
+      var next = head();
+      if (next.equals(head)) {
+        return head;
+      }
+      standBy("another process is adding blocks to the execution client");
+      head = next;
+    }
+  }
+
+  private void standBy(String reason) {
+    log.warn("{}; this one starts when that one has stopped", reason);
+    monitor.waiting(reason);
+  }
+
+  private Optional<ExclusiveClient> exclusive(
+      HeadIs head, List<JournalEntry> stored, BlockSource source) {
+    Consumer<Throwable> replaced =
+        cause -> source.failed("The rollup has another sequencer", cause);
+    return Optional.of(new ExclusiveClient(builder, new OwnHeads(head.head(), stored), replaced))
+        .filter(_ -> mayShareClient());
   }
 
   /**

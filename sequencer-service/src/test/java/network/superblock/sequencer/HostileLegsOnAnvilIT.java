@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import network.superblock.sequencer.building.ClientThreads;
+import network.superblock.sequencer.building.JournaledCommands;
 import network.superblock.sequencer.disk.BlockJournalFiles;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.domain.client.ClientCommand;
@@ -44,7 +46,10 @@ class HostileLegsOnAnvilIT extends HostileLegsContract {
     try (var threads =
         new ClientThreads(
             legs.builder,
-            new BlockJournalFiles(new DataDirectory(Path.of("target", "no-journal"))),
+            new JournaledCommands(
+                legs.builder,
+                new BlockJournalFiles(new DataDirectory(Path.of("target", "no-journal"))),
+                Optional.empty()),
             legs.runner,
             true,
             (number, response) ->

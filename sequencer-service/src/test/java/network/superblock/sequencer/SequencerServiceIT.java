@@ -4,8 +4,11 @@ import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -16,11 +19,13 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A sequencer on a real execution client, beside a real Kafka. */
 @Timeout(300)
@@ -129,18 +134,57 @@ class SequencerServiceIT {
   }
 
   @Test
-  void endsWhenASecondProcessClaimsTheRollup() {
+  void aSecondProcessOnTheSameDiskStandsByUntilTheFirstHasStopped() {
+    standsBy(Map.of(), "another process is using");
+  }
+
+  @Test
+  void soDoesASecondProcessOnAnotherDisk(@TempDir Path disk) {
+    standsBy(Map.of(DataDirectory.SETTING, disk), "another process is adding blocks");
+  }
+
+  private void standsBy(Map<String, ?> settings, String reason) {
     var publisher = inRealTime();
     try (var rollup = TestRollup.onGeth(71_004);
         var first = RunningSequencer.start(network, rollup)) {
       publisher.open(rollup);
       first.awaitInSync();
-      try (var second = RunningSequencer.start(network, rollup)) {
-        await().atMost(TIMEOUT).until(Port.fixed(first.base().getPort())::isFree);
+      try (var second = RunningSequencer.start(network, rollup, settings)) {
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> second.report().outOfSync().orElse("").contains(reason));
+        first.awaitInSync();
+        first.end().run();
+
         second.awaitInSync();
         rollup.awaitBlocks(2);
         publisher.assertLogAndChainAgree(rollup);
       }
+    }
+  }
+
+  @Test
+  void endsWhenAnotherProcessExtendsTheChain() {
+    var publisher = inRealTime();
+    try (var rollup = TestRollup.onGeth(71_006);
+        var sequencer = RunningSequencer.start(network, rollup)) {
+      publisher.open(rollup);
+      sequencer.awaitInSync();
+      var client = rollup.client();
+      var other = TestRollup.BOB.address();
+
+      // The sequencer can move the head at the same moment, so one try may not be enough.
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> {
+            if (!client.head().feeRecipient().equals(other)
+                && client.build(rollup.next(other), List.of()) instanceof Built(var block)) {
+              var _ = client.adopt(block);
+            }
+            return Port.fixed(sequencer.base().getPort()).isFree();
+          });
+
+      assertThat(client.head().feeRecipient()).isEqualTo(other);
     }
   }
 

@@ -4,7 +4,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import network.superblock.sequencer.disk.BlockJournalFiles;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.CommandResponse;
 
@@ -30,12 +29,12 @@ public final class ClientThreads implements AutoCloseable {
    */
   public ClientThreads(
       BlockBuilder builder,
-      BlockJournalFiles journal,
+      JournaledCommands commands,
       TrialRunner runner,
       boolean isConcurrent,
       BiConsumer<Long, CommandResponse> onResponse) {
     this.builder = builder;
-    this.commands = new JournaledCommands(builder, journal);
+    this.commands = commands;
     this.runner = runner;
     this.onResponse = onResponse;
     this.trials = isConcurrent ? threads(2, "execution-client-trials") : blocks;

@@ -17,21 +17,25 @@ import org.slf4j.LoggerFactory;
  * Runs a command after writing the journal's queued changes, so that the client adopts no block
  * that a crash could lose. Also supplies the blocks that commands take from the journal.
  */
-final class JournaledCommands {
+public final class JournaledCommands {
 
   private static final Logger log = LoggerFactory.getLogger(JournaledCommands.class);
 
   private final BlockBuilder builder;
   private final BlockJournalFiles journal;
+  private final Optional<ExclusiveClient> exclusive;
 
-  JournaledCommands(BlockBuilder builder, BlockJournalFiles journal) {
+  public JournaledCommands(
+      BlockBuilder builder, BlockJournalFiles journal, Optional<ExclusiveClient> exclusive) {
     this.builder = builder;
     this.journal = journal;
+    this.exclusive = exclusive;
   }
 
   CommandResponse run(ClientCommand command) {
     try {
       journal.flush();
+      exclusive.ifPresent(it -> it.check(command));
       return switch (command) {
         case Restore(var block) -> restore(block);
         case Build(var attributes, var top, Pool.Replayed replayed) ->

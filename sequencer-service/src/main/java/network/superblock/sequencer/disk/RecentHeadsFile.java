@@ -19,7 +19,6 @@ public final class RecentHeadsFile {
 
   private static final String NAME = "recent-heads";
   private static final String VOTED = "last-candidate";
-  private static final BlockNumber UNKNOWN = new BlockNumber(Long.MAX_VALUE);
 
   private final DataDirectory directory;
   private RecentHeads stored;
@@ -57,19 +56,7 @@ public final class RecentHeadsFile {
     try {
       return new BlockNumber(Long.parseLong(directory.read(VOTED).orElse("0").strip()));
     } catch (IllegalArgumentException _) {
-      return UNKNOWN;
-    }
-  }
-
-  /**
-   * Reads the last candidate block's height from the disk again, because another process may have
-   * written it. An unreadable file counts as a vote that is still open.
-   */
-  public BlockNumber readLastCandidate() {
-    try {
-      return readVoted();
-    } catch (IOException _) {
-      return UNKNOWN;
+      return RecentHeads.UNKNOWN_VOTE;
     }
   }
 

@@ -176,7 +176,6 @@ public final class Sequencer {
       case SlotRecordRead(var record) when recovery.isReading() -> recovery.read(record);
       case OwnRecordRead e -> recovery.read(e);
       case HistoryRead _ -> hasReadHistory = true;
-      case SequencerInput.LastCandidateRead(var height) -> blocks.noteLastCandidate(height);
       case ClaimRead e -> {
         if (!e.claim().process().equals(rules.process())) {
           opNode.ifPresent(OpNodeBlocks::noteClaimOfAnother);

@@ -55,27 +55,6 @@ class RecentHeadsFileTest {
     assertThat(new RecentHeadsFile(data).stored().mayReplace(block(2, 0).ref())).isFalse();
   }
 
-  @Test
-  void aRunningProcessFindsTheVoteOfAnother(@TempDir Path folder) {
-    var data = new DataDirectory(folder);
-    var first = new RecentHeadsFile(data);
-    var second = new RecentHeadsFile(data);
-    var instance = new InstanceId(new Slot(1), new SequenceNumber(0));
-
-    first.add(List.of(new CandidateBlock(instance, new VoteNumber(1), block(2, 0))));
-
-    assertThat(second.readLastCandidate()).isEqualTo(new BlockNumber(2));
-  }
-
-  @Test
-  void anUnreadableCandidateCountsAsAnOpenVote(@TempDir Path folder) throws IOException {
-    var file = new RecentHeadsFile(new DataDirectory(folder));
-
-    Files.createDirectory(folder.resolve("last-candidate"));
-
-    assertThat(file.readLastCandidate()).isGreaterThan(file.stored().last());
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"", "-1", "0\n5", "0\n5 0x12", "on"})
   void aDamagedFileStopsTheStart(String text, @TempDir Path folder) throws IOException {

@@ -25,6 +25,9 @@ public record RecentHeads(long rewinds, SortedMap<BlockNumber, Hash32> hashes, B
   /** The empty history: the sequencer has sent no block yet, or has lost its data directory. */
   public static final RecentHeads NONE = new RecentHeads(0, new TreeMap<>(), new BlockNumber(0));
 
+  /** A height that no sent block reaches, so that the vote counts as open. */
+  public static final BlockNumber UNKNOWN_VOTE = new BlockNumber(Long.MAX_VALUE);
+
   public RecentHeads {
     if (rewinds < 0) {
       throw new IllegalArgumentException("rewinds must not be negative");
@@ -46,6 +49,11 @@ public record RecentHeads(long rewinds, SortedMap<BlockNumber, Hash32> hashes, B
     return voted.compareTo(sent) > 0
         || sent.compareTo(head.number()) > 0
         || !hashes.getOrDefault(head.number(), head.hash()).equals(head.hash());
+  }
+
+  /** Returns these heads for a process whose predecessor may have voted without this disk. */
+  public RecentHeads withUnknownVote() {
+    return new RecentHeads(rewinds, hashes, UNKNOWN_VOTE);
   }
 
   /** Records a message before it is sent, if it is a block or a candidate block. */

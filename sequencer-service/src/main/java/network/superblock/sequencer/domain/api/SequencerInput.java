@@ -2,7 +2,6 @@ package network.superblock.sequencer.domain.api;
 
 import java.time.Instant;
 import java.util.Optional;
-import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Term;
@@ -36,12 +35,6 @@ public sealed interface SequencerInput {
    * blocks and verdicts.
    */
   record HistoryRead() implements SequencerInput {}
-
-  /**
-   * The sequencer's disk names a candidate block of this height. Until this process has claimed the
-   * rollup, another one can still vote, so this input precedes each {@link BlockDue}.
-   */
-  record LastCandidateRead(BlockNumber height) implements SequencerInput {}
 
   record BlockFetched(L2Block block) implements SequencerInput {}
 

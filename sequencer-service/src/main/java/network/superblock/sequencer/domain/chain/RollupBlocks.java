@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.BlockAttributes;
@@ -64,9 +63,6 @@ public interface RollupBlocks {
 
   /** Stores a candidate block that this sequencer voted on, possibly before a restart. */
   void votedWith(CandidateBlock candidate);
-
-  /** Records the height at which another process last voted (standalone rollups only). */
-  default void noteLastCandidate(BlockNumber height) {}
 
   /** Records a block that an earlier sequencer process has sent. */
   void inherit(L2Block block);

@@ -51,11 +51,6 @@ final class LostBlocks {
     isUnverified = true;
   }
 
-  /** Distrusts the client's chain if a candidate block is above the blocks known to be sent. */
-  void noteLastCandidate(BlockNumber height) {
-    isUnverified |= height.compareTo(sentEarlier) > 0;
-  }
-
   /** Trusts the client's chain, unless it is still being compared with the sent blocks. */
   void finishRecovery() {
     isUnverified &= !restoration.isIdle();

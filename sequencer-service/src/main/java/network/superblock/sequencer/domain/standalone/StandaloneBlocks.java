@@ -138,11 +138,6 @@ public final class StandaloneBlocks implements RollupBlocks {
   }
 
   @Override
-  public void noteLastCandidate(BlockNumber height) {
-    lost.noteLastCandidate(height);
-  }
-
-  @Override
   public void inherit(L2Block block) {
     known.add(block);
     outbox.inherit(block);

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
-import network.superblock.ethereum.BlockNumber;
 import network.superblock.protocol.block.WaitingTransaction;
 import network.superblock.sequencer.domain.TestClient;
 import network.superblock.sequencer.domain.TestRollup;
-import network.superblock.sequencer.domain.api.SequencerInput.LastCandidateRead;
 import network.superblock.sequencer.domain.client.ClientCommand.Trace;
 import network.superblock.sequencer.domain.client.CommandResponse;
 import org.junit.jupiter.api.Test;
@@ -128,24 +126,6 @@ class WithheldBlocksTest {
     rollup.commit("x");
 
     assertThat(chain()).containsExactly("x", "", "other", "");
-  }
-
-  @Test
-  void aNewProcessTakesNoTransactionOnceItsPredecessorHasVotedAfterItsStart() {
-    rollup.blocksDue(1);
-    rollup.restart();
-    client.offer("a");
-    rollup.on(new LastCandidateRead(new BlockNumber(1)));
-    rollup.blocksDue(1);
-
-    client.offer("b");
-    rollup.on(new LastCandidateRead(new BlockNumber(3)));
-    rollup.blocksDue(2);
-    assertThat(chain()).containsExactly("", "a", "", "");
-
-    rollup.readTopics();
-    rollup.blocksDue(1);
-    assertThat(chain()).containsExactly("", "a", "", "", "b");
   }
 
   @Test

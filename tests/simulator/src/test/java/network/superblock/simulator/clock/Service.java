@@ -13,6 +13,7 @@ public final class Service {
   private final VirtualClock clock;
   private final Consumer<RunningProcess> program;
   private Optional<RunningProcess> process = Optional.empty();
+  private boolean isRemoved;
 
   /**
    * A service that was not started yet.
@@ -32,7 +33,7 @@ public final class Service {
 
   /** Starts it, unless it runs. */
   public void start() {
-    if (process.isPresent()) {
+    if (process.isPresent() || isRemoved) {
       return;
     }
     var next = new RunningProcess(clock, this::startAgain);
@@ -56,6 +57,17 @@ public final class Service {
   public void crash() {
     process.ifPresent(RunningProcess::end);
     process = Optional.empty();
+  }
+
+  /** Runs the service for so many milliseconds, and then never again. */
+  public void runFor(long millis) {
+    start();
+    clock.after(
+        millis,
+        () -> {
+          isRemoved = true;
+          crash();
+        });
   }
 
   /** Ends the process at once, and starts another one after so many milliseconds. */

@@ -1,7 +1,5 @@
 package network.superblock.simulator.sequencer;
 
-import static java.util.Objects.requireNonNull;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -32,7 +30,9 @@ import network.superblock.sequencer.domain.api.RecentHeads;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerEffect;
 import network.superblock.sequencer.domain.api.SequencerInput;
+import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.standalone.BlockClock;
+import network.superblock.sequencer.domain.standalone.OwnHeads;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.ethereum.ClientConnection;
 import network.superblock.simulator.ethereum.ExecutedBlock;
@@ -59,6 +59,7 @@ public final class SequencerProcess {
   private final ClientConnection client;
   private final AtomicReference<RecentHeads> file;
   private final Journal journal;
+  private final OwnHeads own;
 
   /** The changes that reach the journal with the next command, unless the process ends first. */
   private final List<SequencerEffect.JournalChange> unwritten = new ArrayList<>();
@@ -104,6 +105,7 @@ public final class SequencerProcess {
     this.client = client;
     this.file = file;
     this.journal = journal;
+    this.own = new OwnHeads(head.ref(), journal.entries());
     this.sequencer = sequencer;
     this.replaced = replaced;
     this.proxy = proxy;
@@ -238,8 +240,12 @@ public final class SequencerProcess {
       case SequencerEffect.IssueCommand(var number, var command) -> {
         unwritten.forEach(journal::apply);
         unwritten.clear();
-        client.give(
-            process, command, response -> on(new SequencerInput.ClientResponded(number, response)));
+        if (isOvertaken(command)) {
+          replaced.run();
+        } else {
+          client.give(
+              process, command, result -> on(new SequencerInput.ClientResponded(number, result)));
+        }
       }
       case SequencerEffect.JournalChange change -> unwritten.add(change);
       case SequencerEffect.Send(var term, var message) -> {
@@ -258,6 +264,14 @@ public final class SequencerProcess {
     }
   }
 
+  /** Reads the head before the command reaches the client, so another process can come between. */
+  private boolean isOvertaken(ClientCommand command) {
+    return proxy.isEmpty()
+        && command.movesHead()
+        && !client.isAway()
+        && !own.admit(command, client.client().head().ref());
+  }
+
   private void plan(BlockAttributes attributes) {
     if (proxy.isPresent()) {
       return;
@@ -267,13 +281,9 @@ public final class SequencerProcess {
     process.at(
         attributes.timestamp(),
         () -> {
-          if (plan != plans) {
-            return;
+          if (plan == plans) {
+            on(new SequencerInput.BlockDue(attributes));
           }
-          if (!sequencer.holdsClaim()) {
-            on(new SequencerInput.LastCandidateRead(requireNonNull(file.get()).voted()));
-          }
-          on(new SequencerInput.BlockDue(attributes));
         });
   }
 

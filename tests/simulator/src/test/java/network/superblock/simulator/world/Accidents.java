@@ -84,7 +84,16 @@ final class Accidents {
     switch (dice.between(0, rollup.node().isPresent() ? 1 : 2)) {
       case 0 -> rollup.sequencer().crashFor(duration);
       case 1 -> rollup.sequencer().pauseFor(duration);
-      default -> rollup.sequencer().startSecondFor(duration);
+      default -> startSecond(rollup, duration);
+    }
+  }
+
+  private void startSecond(Rollup rollup, int duration) {
+    // Before a rollup's first block, nothing shows a process on another disk that it is second.
+    if (dice.chance(0.5) || rollup.client().head().number().value() == 0) {
+      rollup.sequencer().startSecondFor(duration);
+    } else {
+      world.sequencerElsewhere(rollup).runFor(2L * duration);
     }
   }
 

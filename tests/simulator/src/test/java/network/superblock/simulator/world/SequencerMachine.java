@@ -7,10 +7,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import network.superblock.sequencer.domain.Sequencer;
 import network.superblock.sequencer.domain.api.RecentHeads;
+import network.superblock.sequencer.domain.standalone.OwnHeads;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.ethereum.ClientConnection;
+import network.superblock.simulator.ethereum.ExecutedBlock;
 import network.superblock.simulator.opstack.EngineProxy;
 import network.superblock.simulator.opstack.OpMember;
+import network.superblock.simulator.sequencer.Journal;
 import network.superblock.simulator.sequencer.SequencerProcess;
 
 /**
@@ -21,14 +24,22 @@ final class SequencerMachine {
   /** Behind op-node, each start takes the next of these milliseconds after the port has opened. */
   private static final List<Integer> STARTS = List.of(0, 1_500, 20, 400);
 
+  /** A process tries the disk's lock again after so many milliseconds. */
+  private static final int LOCK_INTERVAL = 100;
+
   private final World world;
   private final Rollup rollup;
   private final ClientConnection connection;
   private final Optional<OpMember> member;
   private final AtomicReference<RecentHeads> heads = new AtomicReference<>(RecentHeads.NONE);
+  private final Journal journal;
   private int starts;
 
-  SequencerMachine(World world, Rollup rollup, ClientConnection connection) {
+  /** The standalone sequencer that last took the lock on the disk. Its end frees the lock. */
+  private Optional<RunningProcess> lockHolder = Optional.empty();
+
+  SequencerMachine(World world, Rollup rollup, ClientConnection connection, Journal journal) {
+    this.journal = journal;
     this.world = world;
     this.rollup = rollup;
     this.connection = connection;
@@ -37,65 +48,97 @@ final class SequencerMachine {
 
   void startIn(RunningProcess process) {
     if (member.isEmpty()) {
-      run(process, process, Optional.empty(), process::exit);
+      lockDisk(process);
       return;
     }
     var port = rollup.node().orElseThrow().connect(member.get(), process);
     process.after(STARTS.get(starts++ % STARTS.size()), () -> runBehind(port, process));
   }
 
+  private void lockDisk(RunningProcess process) {
+    if (lockHolder.filter(holder -> !holder.hasEnded()).isPresent()) {
+      process.after(LOCK_INTERVAL, () -> lockDisk(process));
+      return;
+    }
+    lockHolder = Optional.of(process);
+    connection.findHead(
+        process,
+        head -> {
+          if (OwnHeads.isForeign(head.ref(), journal.entries())) {
+            awaitStandstill(process, head);
+          } else {
+            runAlone(process, head, requireNonNull(heads.get()));
+          }
+        });
+  }
+
+  private void awaitStandstill(RunningProcess process, ExecutedBlock last) {
+    var millis = OwnHeads.standstill(rollup.blockClock().blockTime()).toMillis();
+    world.excuse(rollup, 2 * (int) millis);
+    process.after(
+        millis,
+        () ->
+            connection.findHead(
+                process,
+                head -> {
+                  if (head.ref().equals(last.ref())) {
+                    runAlone(process, head, requireNonNull(heads.get()).withUnknownVote());
+                  } else {
+                    awaitStandstill(process, head);
+                  }
+                }));
+  }
+
+  private void runAlone(RunningProcess process, ExecutedBlock head, RecentHeads sent) {
+    run(process, process, Optional.empty(), process::exit, head, sent);
+  }
+
   /** A sequencer that is replaced ends alone, because op-node still needs the port. */
   private void runBehind(EngineProxy port, RunningProcess process) {
     var threads = process.part();
-    run(
-        process,
-        threads,
-        Optional.of(port),
+    Runnable replaced =
         () -> {
           threads.exit();
           port.awaitNewSequencer();
           runBehind(port, process);
-        });
+        };
+    connection.findHead(
+        threads,
+        head ->
+            run(process, threads, Optional.of(port), replaced, head, requireNonNull(heads.get())));
   }
 
   private void run(
       RunningProcess process,
       RunningProcess threads,
       Optional<EngineProxy> port,
-      Runnable replaced) {
+      Runnable replaced,
+      ExecutedBlock head,
+      RecentHeads sent) {
     var stage = world.stage();
     var chain = rollup.chain();
-    connection.findHead(
-        threads,
-        head -> {
-          var sequencer =
-              new Sequencer(
-                  world.rulesOf(rollup),
-                  head.ref(),
-                  head.timestamp(),
-                  requireNonNull(heads.get()),
-                  rollup.journal().entries());
-          var run =
-              new SequencerProcess(
-                  threads,
-                  stage.kafka(),
-                  stage.topics(),
-                  chain,
-                  sequencer,
-                  world.brainOf(chain, sequencer),
-                  replaced,
-                  message -> world.liars().instead(chain, message),
-                  rollup.blockClock(),
-                  port,
-                  connection,
-                  heads,
-                  rollup.journal(),
-                  head);
-          var timeout = stage.rules().schedule().scpTimer().plus(rollup.blockClock().blockTime());
-          process.onShutdown(done -> {
-            process.after(timeout.toMillis(), done);
-            run.drain(done);
-          });
-        });
+    var sequencer =
+        new Sequencer(world.rulesOf(rollup), head.ref(), head.timestamp(), sent, journal.entries());
+    var run =
+        new SequencerProcess(
+            threads,
+            stage.kafka(),
+            stage.topics(),
+            chain,
+            sequencer,
+            world.brainOf(chain, sequencer),
+            replaced,
+            message -> world.liars().instead(chain, message),
+            rollup.blockClock(),
+            port,
+            connection,
+            heads,
+            journal,
+            head);
+    var timeout = stage.rules().schedule().scpTimer().plus(rollup.blockClock().blockTime());
+    process.onShutdown(done -> {
+      process.after(timeout.toMillis(), done);
+      run.drain(done);
+    });
   }
 }

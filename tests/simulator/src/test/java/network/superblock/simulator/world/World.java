@@ -420,7 +420,15 @@ public final class World {
 
   private void addMember(Rollup rollup, ClientConnection connection) {
     connections.add(connection);
-    rollup.members().add(service(new SequencerMachine(this, rollup, connection)::startIn));
+    rollup
+        .members()
+        .add(service(new SequencerMachine(this, rollup, connection, rollup.journal())::startIn));
+  }
+
+  /** Returns a standalone rollup's sequencer on another machine, which shares only the client. */
+  Service sequencerElsewhere(Rollup rollup) {
+    var connection = new ClientConnection(stage.clock(), dice.split(), rollup.client());
+    return service(new SequencerMachine(this, rollup, connection, new Journal())::startIn);
   }
 
   /** Returns the rules for a new sequencer, with a name that no other one has. */
