@@ -54,11 +54,27 @@ class RowCoverageIT {
 
     var rareOfPublisher = EnumSet.of(PublisherRow.XTS_OVERDUE, PublisherRow.P3_MISMATCH);
     var rareOfSequencer =
-        EnumSet.of(SequencerRow.Q1_FETCH_BLOCK, SequencerRow.Q8_DECIDED_AFTER_ALL);
+        EnumSet.of(
+            SequencerRow.Q1_FETCH_BLOCK,
+            SequencerRow.Q8_DECIDED_AFTER_ALL,
+            SequencerRow.REPLACED_BY_ANOTHER_PROCESS);
     assertThat(coverage.publisherRows().keySet())
         .containsAll(EnumSet.complementOf(rareOfPublisher));
     assertThat(coverage.sequencerRows().keySet())
         .containsAll(EnumSet.complementOf(rareOfSequencer));
+  }
+
+  @Test
+  void aPausedSequencerReadsTheClaimOfItsSuccessorOnAnotherDisk() {
+    afterTheDecision(
+        4_000,
+        s -> {
+          s.excuse(A);
+          s.rollup(A).sequencer().pauseFor(s.downtime());
+          s.world().sequencerElsewhere(s.rollup(A)).runFor(s.downtime() + 500L);
+        });
+
+    assertThat(coverage.sequencerRows()).containsKey(SequencerRow.REPLACED_BY_ANOTHER_PROCESS);
   }
 
   /** The new process reads its own topics only back to its last accepted block. */
