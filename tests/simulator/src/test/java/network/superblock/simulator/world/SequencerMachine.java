@@ -82,11 +82,22 @@ final class SequencerMachine {
                 process,
                 head -> {
                   if (head.ref().equals(last.ref())) {
-                    runAlone(process, head, requireNonNull(heads.get()).withUnknownVote());
+                    takeOver(process, head);
                   } else {
                     awaitStandstill(process, head);
                   }
                 }));
+  }
+
+  private void takeOver(RunningProcess process, ExecutedBlock head) {
+    // Blocks that the client has lost are safe only with their journal: see the limitations in
+    // docs/spec/recovery.md, "The block journal".
+    if (!journal.equals(rollup.journal())
+        && rollup.journal().entries().stream()
+            .anyMatch(it -> it.block().number().compareTo(head.number()) > 0)) {
+      world.invariants().distrust(rollup.chain());
+    }
+    runAlone(process, head, requireNonNull(heads.get()).withUnknownVote());
   }
 
   private void runAlone(RunningProcess process, ExecutedBlock head, RecentHeads sent) {

@@ -427,8 +427,7 @@ public final class World {
 
   /** Returns a standalone rollup's sequencer on another machine, which shares only the client. */
   Service sequencerElsewhere(Rollup rollup) {
-    var connection = new ClientConnection(stage.clock(), dice.split(), rollup.client());
-    return service(new SequencerMachine(this, rollup, connection, new Journal())::startIn);
+    return service(new SequencerMachine(this, rollup, rollup.connection(), new Journal())::startIn);
   }
 
   /** Returns the rules for a new sequencer, with a name that no other one has. */
