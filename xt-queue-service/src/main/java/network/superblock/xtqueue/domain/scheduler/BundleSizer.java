@@ -24,6 +24,8 @@ final class BundleSizer {
    */
   private static final double MAX_RATIO = 1.5;
 
+  private static final double MIN_RATIO = 0.25;
+
   /** A bundle of this size corrects the fixed time and the time for its gas by equal amounts. */
   private static final double EVEN_GAS = 6e6;
 
@@ -71,7 +73,7 @@ final class BundleSizer {
     var millis = left.toMillis() + Math.min(UNTIL_WITHDRAWAL, left.toMillis() / 3.0);
     // A withdrawal must still reach the leader, and a decision that precedes it must reach us.
     millis += roundTrip;
-    var margin = millis / 32 + noiseMillis();
+    var margin = millis / 32 + 3 * overrun;
     return withinBlock((long) ((millis - margin - fixedMillis) / millisPerGas));
   }
 
@@ -134,12 +136,7 @@ final class BundleSizer {
       fixedMillis *= slowness;
       millisPerGas *= slowness;
     }
-    // The clock may have been set back.
-    double millis = Math.max(0, took.toMillis());
-    // In a rush, quick and slow attempts alternate, so part of a saving is only noise.
-    var expected = expectedMillis(gas);
-    var counted = Math.clamp(expected, millis, millis + noiseMillis() / 2);
-    correct(gas, Math.min(counted / expected, MAX_RATIO));
+    correct(gas, Math.clamp(took.toMillis() / expectedMillis(gas), MIN_RATIO, MAX_RATIO));
     raiseLeastGas();
   }
 
@@ -167,11 +164,6 @@ final class BundleSizer {
   void late(long gas) {
     correct(gas, MAX_RATIO);
     leastGas = leastGas * 2 / 3;
-  }
-
-  /** Returns how far an attempt's time can differ from its estimate by chance. */
-  private double noiseMillis() {
-    return 3 * overrun;
   }
 
   private double expectedMillis(long gas) {

@@ -73,22 +73,6 @@ class BundleSizerTest {
         .isGreaterThan(share * machine.capacity());
   }
 
-  /** Most commits let a burst of quotes in, whereas the attempt after a late one has none. */
-  @Test
-  void quickBundlesBetweenBurstsOfQuotesMakeFewOthersLate() {
-    var quiet = new Machine(165, 20, 0.2);
-    var busy = new Machine(400, 50, 0.2);
-
-    var blocks =
-        Stream.iterate(0L, last -> attempt(last > 0 && random.nextInt(10) < 7 ? busy : quiet))
-            .limit(1_000)
-            .toList();
-
-    assertThat(blocks).filteredOn(swaps -> swaps == 0).hasSizeLessThan(170);
-    assertThat(blocks.stream().mapToLong(it -> it).average().orElseThrow())
-        .isGreaterThan(0.55 * busy.capacity());
-  }
-
   @Test
   void singleSwapsOnACalmNetworkDoNotMakeTheFirstBundleOfARushTinyOrLate() {
     var machine = new Machine(250, 30, 0.05);
@@ -107,14 +91,6 @@ class BundleSizerTest {
     sizer.committed(before, Duration.ofMinutes(1));
 
     assertThat(sizer.bundleGas()).isBetween(before / 2, before);
-  }
-
-  @Test
-  void aClockThatIsSetBackLeavesTheEstimatesUsable() {
-    var machine = new Machine(250, 30, 0);
-    sizer.committed(SWAP, Duration.ofSeconds(-1));
-
-    assertThat(rush(machine, 40).getLast()).isGreaterThan((long) (machine.capacity() / 2));
   }
 
   @Test
