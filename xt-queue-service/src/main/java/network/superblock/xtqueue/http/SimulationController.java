@@ -133,7 +133,7 @@ class SimulationController implements DeclaresProblems {
 
   /** Lets the console repeat a refusal, if even a caller without an xT in flight would get it. */
   private void markIfGeneral(QuoteRefusal refusal, ServerWebExchange exchange) {
-    if (simulator.isSaturated()
+    if (simulator.isSaturated(refusal.isAnonymous())
         || !overload.current().admitsAnyQuote(refusal.chains(), refusal.isAnonymous())) {
       exchange.getResponse().getHeaders().set(QuoteRefusal.HEADER, refusal.callers());
     }

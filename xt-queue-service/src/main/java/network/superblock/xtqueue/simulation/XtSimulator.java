@@ -13,10 +13,12 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.jsonrpc.FairCalls;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.xtqueue.RollupMailboxes;
+import network.superblock.xtqueue.admission.QuotePacer;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
 import network.superblock.xtqueue.xt.XtReasons;
@@ -35,10 +37,7 @@ public final class XtSimulator {
   /** The limit on concurrent simulations, of which one caller may use half. */
   private static final int CONCURRENCY = 2 * ApiLimits.SIMULATIONS_PER_CALLER;
 
-  /**
-   * The limit during an overload. Each commit lets a burst of quotes in, which would otherwise take
-   * the processor from the next bundle and make it late.
-   */
+  /** The permits of the {@link QuotePacer}. */
   private static final int CONCURRENCY_IN_OVERLOAD =
       Math.clamp(Runtime.getRuntime().availableProcessors(), 2, CONCURRENCY);
 
@@ -67,7 +66,7 @@ public final class XtSimulator {
   private final Timeouts timeouts;
   private final RecentOverload overload;
   private final FairCalls users;
-  private final FairCalls usersInOverload;
+  private final QuotePacer pacer;
   private final FairCalls quotedUsers;
 
   XtSimulator(
@@ -81,9 +80,7 @@ public final class XtSimulator {
     this.timeouts = timeouts.orElse(Timeouts.DEFAULT);
     var target = this.timeouts.queueing().dividedBy(2);
     this.users = FairCalls.withShortQueue("user-simulation", CONCURRENCY, WAITING, target);
-    this.usersInOverload =
-        FairCalls.withShortQueue(
-            "user-simulation", CONCURRENCY_IN_OVERLOAD, WAITING, target.dividedBy(5));
+    this.pacer = new QuotePacer(CONCURRENCY_IN_OVERLOAD, WAITING, target);
     this.quotedUsers = FairCalls.withShortQueue("user-preparation", CONCURRENCY, WAITING, target);
   }
 
@@ -102,12 +99,16 @@ public final class XtSimulator {
    * only if too many are waiting or the wait is too long. A client disconnect cancels it.
    */
   <T> Mono<T> forUser(String caller, Function<Simulation, Mono<T>> work) {
-    return Mono.defer(() -> run(overload.isRecent() ? usersInOverload : users, caller, work));
+    var quote = run(users, caller, work);
+    return Mono.defer(() ->
+        overload.isRecent()
+            ? pacer.run(CallerName.parse(caller), quote, failure(Kind.BACKLOG_TOO_LONG))
+            : quote);
   }
 
-  /** Returns whether an overload leaves no room for a new quote, whoever asks for it. */
-  public boolean isSaturated() {
-    return overload.isRecent() && usersInOverload.isSaturated();
+  /** Returns whether an overload leaves no room for a new quote of any caller of this kind. */
+  public boolean isSaturated(boolean isAnonymous) {
+    return overload.isRecent() && pacer.isSaturated(isAnonymous);
   }
 
   /**

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.api.ApiLimits;
 import org.junit.jupiter.api.Test;
+import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
 class XtSimulatorTest {
@@ -45,47 +47,45 @@ class XtSimulatorTest {
   }
 
   @Test
-  void anOverloadLeavesOneSimulationPerCoreAndRoomForUsersWithAQuote() {
+  void slowSimulationsKeepNobodyElseFromAQuoteInAnOverload() {
     isOverloaded = true;
-    var cores = Math.max(2, Runtime.getRuntime().availableProcessors());
     var end = new CompletableFuture<Mono<String>>();
     try {
+      // Each of these callers takes a permit of the pacer, if there is one for each core.
+      var cores = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 6);
       for (var user = 0; user < cores; user++) {
-        simulator.forUser("user " + user, _ -> end.join()).onErrorComplete().subscribe();
+        simulator.forUser("slow " + user, _ -> end.join()).onErrorComplete().subscribe();
       }
 
-      assertThat(simulator.forQuotedUser("late", _ -> Mono.just("ran")).block(TIMEOUT))
-          .isEqualTo("ran");
-      assertThatExceptionOfType(SimulationException.class)
-          .isThrownBy(() -> simulator.forUser("late", _ -> Mono.just("ran")).block(TIMEOUT));
+      for (var caller : List.of("key shop", "another address")) {
+        assertThat(simulator.forUser(caller, _ -> Mono.just("ran")).retry().block(TIMEOUT))
+            .isEqualTo("ran");
+      }
     } finally {
       end.complete(Mono.empty());
     }
   }
 
   @Test
-  void oneCallerAloneCannotSaturateAnOverloadedSimulator() {
+  void anOverloadRefusesABurstOfQuotesButNoUserWhoHasOne() {
     isOverloaded = true;
-    var end = new CompletableFuture<Mono<String>>();
+    var users = new AtomicInteger();
+    var quotes = Disposables.composite();
     try {
-      for (var quote = 0; quote < 20; quote++) {
-        simulator.forUser("greedy", _ -> end.join()).onErrorComplete().subscribe();
-      }
-      assertThatExceptionOfType(SimulationException.class)
-          .isThrownBy(() -> simulator.forUser("greedy", _ -> Mono.just("ran")).block(TIMEOUT));
-      assertThat(simulator.isSaturated()).isFalse();
-
       // A waiting quote soon times out, so new callers keep arriving.
-      var users = new AtomicInteger();
       await()
           .atMost(TIMEOUT)
+          .pollInterval(Duration.ofMillis(10))
           .until(() -> {
-            var user = "user " + users.incrementAndGet();
-            simulator.forUser(user, _ -> end.join()).onErrorComplete().subscribe();
-            return simulator.isSaturated();
+            var quote = simulator.forUser("user " + users.incrementAndGet(), _ -> Mono.never());
+            quotes.add(quote.onErrorComplete().subscribe());
+            return simulator.isSaturated(/* isAnonymous= */ true);
           });
+
+      assertThat(simulator.forQuotedUser("late", _ -> Mono.just("ran")).block(TIMEOUT))
+          .isEqualTo("ran");
     } finally {
-      end.complete(Mono.empty());
+      quotes.dispose();
     }
   }
 
