@@ -17,8 +17,8 @@ import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.BridgeContract;
-import network.superblock.contracts.NetworkAccounts;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
@@ -35,7 +35,7 @@ import reactor.core.publisher.Mono;
 public final class OrderQuotes {
 
   private final OrderTerms terms;
-  private final NetworkAccounts accounts;
+  private final AppContracts accounts;
   private final Address bridge;
 
   /** Sends the other rollups' legs. The user must not, because senders pass as valid receivers. */
@@ -46,7 +46,7 @@ public final class OrderQuotes {
 
   OrderQuotes(RelayerProperties settings, KeyFunds funds, SuperblockClient network) {
     this.terms = new OrderTerms(settings);
-    this.accounts = NetworkAccounts.of(settings.mailbox());
+    this.accounts = AppContracts.newest(settings.mailbox());
     this.bridge = accounts.bridge();
     this.sender = settings.signingKeys().getFirst().address();
     this.funds = funds;

@@ -10,7 +10,6 @@ import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.PayloadStatus;
 import network.superblock.clients.simulation.BundleSimulator;
 import network.superblock.contracts.BridgeContract;
-import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
 import network.superblock.contracts.PingPongContract;
@@ -106,7 +105,7 @@ class HonestLogsIT {
     var wallet = new SharedContract("wallet", Hash32.ZERO, creation, 100_000, 0);
     var all =
         Stream.concat(Stream.of(wallet), SharedContract.of(rollup.mailbox()).stream())
-            .map(it -> sign(rollup, Create2Deployer.ADDRESS, it.deployment(), 0, it.gas()));
+            .map(it -> sign(rollup, it.deployer(), it.deployment(), 0, it.gas()));
     var built =
         (BuildResult.Built) rollup.client().build(rollup.next(wallet.address()), all.toList());
     assertThat(rollup.client().adopt(built.payload())).isInstanceOf(PayloadStatus.Valid.class);

@@ -102,6 +102,9 @@ final class Abi {
                   o.relayer(),
                   o.fee(),
                   o.paysFromProceeds()));
+      case OrdersContract.OnchainOrder o ->
+          new DynamicStruct(
+              typed(o.token(), o.amount(), o.nonce(), o.fillDeadline(), o.refundFee(), o.order()));
       case BridgeContract.Request r ->
           new DynamicStruct(
               typed(

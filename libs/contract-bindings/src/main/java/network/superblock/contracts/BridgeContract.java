@@ -58,7 +58,7 @@ public final class BridgeContract {
    * @param token its address on the queried rollup
    * @param homeToken its address on its home rollup
    * @param amount the amount locked for the peer, or a wrapper's supply
-   * @param limit the hourly limit, or {@link #NO_LIMIT}
+   * @param limit the hourly limit, or {@link #NO_LIMIT}; zero also if {@link #hasLimit} is false
    */
   public record Book(
       Address token,
@@ -72,6 +72,9 @@ public final class BridgeContract {
     }
   }
 
+  /** A wrapped token's home rollup, and the address of the original there. */
+  public record Origin(ChainId home, Address token) {}
+
   /** A scheduled increase of a bridged token's hourly limit, effective at timestamp {@code at}. */
   public record Raise(BigInteger limit, Instant at) {}
 
@@ -80,9 +83,9 @@ public final class BridgeContract {
 
   private BridgeContract() {}
 
-  /** Returns the token bridge's address, the same on every rollup that has this mailbox. */
+  /** Returns the newest bridge's address, the same on every rollup that has this mailbox. */
   public static Address address(Address mailbox) {
-    return Create2Deployer.addressOf(creation(mailbox));
+    return AppContracts.newest(mailbox).bridge();
   }
 
   /** Bridges the caller's tokens. Requires an allowance, except for wrapped tokens. */
@@ -101,6 +104,24 @@ public final class BridgeContract {
   /** Reads the address of a wrapped token, whether or not it is deployed yet. */
   public static ContractCall<Address> wrapperOf(ChainId home, Address token) {
     return TOKEN_BRIDGE.query(AbiValues::address, "wrapperOf", home, token);
+  }
+
+  /** Reads what a token wraps; empty unless this bridge has deployed it. */
+  public static ContractCall<Optional<Origin>> originOf(Address token) {
+    return TOKEN_BRIDGE.query(
+        values -> {
+          var home = values.number();
+          return home == 0
+              ? Optional.empty()
+              : Optional.of(new Origin(new ChainId(home), values.address()));
+        },
+        "originOf",
+        token);
+  }
+
+  /** Reads whether a bridge exists at the called address. */
+  public static ContractCall<Boolean> isDeployed() {
+    return new ContractCall<>(TOKEN_BRIDGE.call("router"), returned -> !returned.isEmpty());
   }
 
   /** Reads the account that holds tokens and makes calls for an address of another rollup. */
@@ -127,6 +148,37 @@ public final class BridgeContract {
    */
   public static Bytes setHourlyLimit(ChainId peer, Address token, BigInteger limit) {
     return TOKEN_BRIDGE.call("setHourlyLimit", peer, token, limit);
+  }
+
+  /**
+   * Encodes the choice of the default hourly limit for ether and for every rollup's wrapped ether.
+   * A token adopts its default at its first transfer with a peer, and keeps it until {@link
+   * #setHourlyLimit}. Only the mailbox's admin may send it.
+   */
+  public static Bytes setEtherLimit(BigInteger limit) {
+    return TOKEN_BRIDGE.call("setEtherLimit", limit);
+  }
+
+  /** Reads ether's default hourly limit; zero if the admin has chosen none. */
+  public static ContractCall<BigInteger> etherLimit() {
+    return TOKEN_BRIDGE.query(AbiValues::integer, "etherLimit");
+  }
+
+  /**
+   * Encodes the choice whether tokens without another choice are unlimited, instead of refused.
+   * Only the mailbox's admin may send it.
+   */
+  public static Bytes setUnlimitedByDefault(boolean isUnlimited) {
+    return TOKEN_BRIDGE.call("setUnlimitedByDefault", isUnlimited);
+  }
+
+  public static ContractCall<Boolean> unlimitedByDefault() {
+    return TOKEN_BRIDGE.query(AbiValues::flag, "unlimitedByDefault");
+  }
+
+  /** Reads whether a choice of the admin applies to a token, without which it cannot be bridged. */
+  public static ContractCall<Boolean> hasLimit(ChainId peer, Address token) {
+    return TOKEN_BRIDGE.query(AbiValues::flag, "hasLimit", peer, token);
   }
 
   /** Reads the bridged balance and limits of a token, by its address on the queried rollup. */
@@ -177,11 +229,6 @@ public final class BridgeContract {
       throw new AbiMismatchException("a time is too large");
     }
     return at == 0 ? Optional.empty() : Optional.of(new Raise(limit, Instant.ofEpochSecond(at)));
-  }
-
-  static Bytes creation(Address mailbox) {
-    return TOKEN_BRIDGE.creation(
-        OrdersContract.address(mailbox), CallRouterContract.adapter(mailbox));
   }
 
   /** Returns the implementation of which all of a bridge's wrapped tokens are clones. */

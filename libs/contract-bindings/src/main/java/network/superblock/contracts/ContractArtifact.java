@@ -23,14 +23,19 @@ enum ContractArtifact {
   MAILBOX("Mailbox"),
   CALL_ROUTER("CallRouter"),
   ERC7786_ADAPTER("Erc7786Adapter"),
-  ORDERS("Orders"),
-  TOKEN_BRIDGE("TokenBridge"),
-  RESERVE("Reserve"),
-  WRAPPED_TOKEN("WrappedToken"),
-  REMOTE_ACCOUNT("RemoteAccount"),
+  /** The newest ABIs of the app contracts are supersets, so they serve every version. */
+  ORDERS("OrdersV2"),
+  ORDER_EXECUTOR("OrderExecutor"),
+  TOKEN_BRIDGE("TokenBridgeV2"),
+  RESERVE("ReserveV2"),
+  WRAPPED_TOKEN("WrappedTokenV2"),
+  REMOTE_ACCOUNT("RemoteAccountV2"),
+  /** The init code of version 1 gives its addresses. */
+  ORDERS_V1("Orders"),
+  TOKEN_BRIDGE_V1("TokenBridge"),
 
   PING_PONG("PingPong"),
-  TOKEN("CrosschainToken"),
+  TOKEN("CrosschainTokenV2"),
   RELAY("Relay"),
   REGISTRY("RollupRegistry"),
   /** Networks that run the first settlement contract are served too: it has the same ABI. */

@@ -4,18 +4,18 @@ import static network.superblock.contracts.ContractArtifact.ORDERS;
 
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.ContractLog;
+import network.superblock.ethereum.hash.Keccak256;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes calls of the {@code Orders} contract, which executes gasless orders that users sign with
- * Permit2. See docs/apps/orders.md.
+ * Encodes calls of the {@code Orders} contract, which executes orders that users sign with Permit2
+ * or open on chain. See docs/apps/orders.md.
  */
 public final class OrdersContract {
 
@@ -69,8 +69,70 @@ public final class OrdersContract {
     }
   }
 
-  /** Caches the contract's address by mailbox, because deriving it hashes the bytecode. */
-  private static final Map<Address, Address> BY_MAILBOX = new ConcurrentHashMap<>();
+  /**
+   * An order that its user opens with an ordinary transaction, which puts the input in escrow.
+   *
+   * @param token the input; the zero address stands for ether
+   * @param amount how much goes into escrow, including the order's fee
+   * @param nonce tells the user's otherwise equal orders apart
+   * @param fillDeadline the last block timestamp at which it can be filled, in Unix seconds
+   * @param refundFee the part of the amount that goes to whoever refunds the order
+   */
+  public record OnchainOrder(
+      Address token,
+      BigInteger amount,
+      BigInteger nonce,
+      long fillDeadline,
+      BigInteger refundFee,
+      Order order) {}
+
+  /** The state of an on-chain order. Its other fields are zero if the status is {@code NONE}. */
+  public record Escrow(
+      Address user, long fillDeadline, Status status, Address token, BigInteger refundFee) {
+
+    /** An on-chain order is filled once or refunded once. */
+    public enum Status {
+      NONE,
+      OPEN,
+      FILLED,
+      REFUNDED
+    }
+  }
+
+  /** The event that a user has opened an order. Anybody can emit it, so check the log's address. */
+  public record Open(Hash32 orderId, Address user, OnchainOrder order) {
+
+    /** The event's first topic. The order's ID and its user are the other two. */
+    public static final Hash32 TOPIC = ORDERS.topic("Open");
+
+    /**
+     * Decodes a log that has {@link #TOPIC}.
+     *
+     * @throws AbiMismatchException if it is malformed, or the order names an impossible chain ID
+     */
+    public static Open of(ContractLog log) {
+      var values = new AbiValues(log);
+      return new Open(values.word(), values.address(), onchainOrder(values.nested()));
+    }
+  }
+
+  /** The event that an order's escrow went back to its user, who got {@code amount}. */
+  public record Refunded(
+      Hash32 orderId, Address user, Address token, BigInteger amount, BigInteger fee) {
+
+    /** The event's first topic. The order's ID and its user are the other two. */
+    public static final Hash32 TOPIC = ORDERS.topic("Refunded");
+
+    /**
+     * Decodes a log that has {@link #TOPIC}.
+     *
+     * @throws AbiMismatchException if it is malformed
+     */
+    public static Refunded of(ContractLog log) {
+      var v = new AbiValues(log);
+      return new Refunded(v.word(), v.address(), v.address(), v.integer(), v.integer());
+    }
+  }
 
   private OrdersContract() {}
 
@@ -85,6 +147,38 @@ public final class OrdersContract {
     return ORDERS.call("execute", user, permit, order, signature, approval);
   }
 
+  /** Encodes the call that opens an order. Ether is its value, and a token needs an allowance. */
+  public static Bytes open(OnchainOrder order) {
+    return ORDERS.call("open", order);
+  }
+
+  /** Encodes the call that executes an open order until its deadline. Anybody may send it. */
+  public static Bytes fill(Address user, OnchainOrder order) {
+    return ORDERS.call("fill", user, order);
+  }
+
+  /**
+   * Encodes the call that refunds an open order after its deadline. Anybody may send it.
+   *
+   * @param to gets the refund fee, or everything if the order's user sends the call
+   */
+  public static Bytes refund(Hash32 orderId, Address to) {
+    return ORDERS.call("refund", orderId, to);
+  }
+
+  /** Computes the result of {@code orderIdOf} in the contract {@code orders} on a rollup. */
+  public static Hash32 orderId(ChainId chain, Address orders, Address user, OnchainOrder order) {
+    return Keccak256.hash(Abi.encode(chain, orders, user, order));
+  }
+
+  /** Reads the state of an on-chain order. */
+  public static ContractCall<Escrow> escrow(Hash32 orderId) {
+    return ORDERS.query(
+        v -> new Escrow(v.address(), v.number(), status(v.number()), v.address(), v.integer()),
+        "escrows",
+        orderId);
+  }
+
   /** Reads the executor contract that calls apps for this user's orders. */
   public static ContractCall<Address> executorOf(Address user) {
     return ORDERS.query(AbiValues::address, "executorOf", user);
@@ -94,9 +188,9 @@ public final class OrdersContract {
     return ORDERS.isCallOf("serve", input);
   }
 
-  /** Returns the {@code Orders} contract's address, the same on every rollup of a network. */
+  /** Returns the newest {@code Orders} contract's address, the same on every rollup. */
   public static Address address(Address mailbox) {
-    return BY_MAILBOX.computeIfAbsent(mailbox, it -> Create2Deployer.addressOf(creation(it)));
+    return AppContracts.newest(mailbox).orders();
   }
 
   /**
@@ -126,7 +220,29 @@ public final class OrdersContract {
         : Optional.empty();
   }
 
-  static Bytes creation(Address mailbox) {
-    return ORDERS.creation(CallRouterContract.address(mailbox));
+  private static OnchainOrder onchainOrder(AbiValues v) {
+    return new OnchainOrder(
+        v.address(), v.integer(), v.integer(), v.number(), v.integer(), order(v.nested()));
+  }
+
+  private static Order order(AbiValues v) {
+    return new Order(
+        v.address(),
+        v.bytes(),
+        v.address(),
+        v.chainId(),
+        v.address(),
+        v.integer(),
+        v.address(),
+        v.integer(),
+        v.flag());
+  }
+
+  private static Escrow.Status status(long number) {
+    var all = Escrow.Status.values();
+    if (number >= all.length) {
+      throw new AbiMismatchException("unknown status of an order: " + number);
+    }
+    return all[(int) number];
   }
 }

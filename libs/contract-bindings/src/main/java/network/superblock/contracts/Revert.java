@@ -42,7 +42,14 @@ public sealed interface Revert {
       return UntrustedText.clean(
           arguments.stream()
               .map(argument -> argument.name() + ": " + argument.value())
-              .collect(joining(", ", name + "(", ")")));
+              .collect(joining(", ", name + "(", ")" + remedy())));
+    }
+
+    /** Says what to do about an error that only a rollup's admin can remove. */
+    private String remedy() {
+      return name.equals("LimitNotChosen")
+          ? ": the admins of both rollups must first choose this token's hourly limit, with 'superblock rollup limit'"
+          : "";
     }
   }
 

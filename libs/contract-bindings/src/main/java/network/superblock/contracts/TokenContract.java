@@ -19,7 +19,13 @@ public final class TokenContract {
    */
   public static Bytes creation(
       String name, String symbol, Address mailbox, Address owner, BigInteger supply) {
-    return TOKEN.creation(name, symbol, SharedContract.adapter(mailbox).address(), owner, supply);
+    return TOKEN.creation(
+        name,
+        symbol,
+        SharedContract.adapter(mailbox).address(),
+        owner,
+        supply,
+        OrdersContract.address(mailbox));
   }
 
   /**

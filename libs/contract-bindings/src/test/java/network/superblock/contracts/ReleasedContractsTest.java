@@ -55,8 +55,8 @@ class ReleasedContractsTest {
                 "mailbox", mailbox,
                 "router", CallRouterContract.address(mailbox),
                 "adapter", SharedContract.adapter(mailbox).address(),
-                "orders", OrdersContract.address(mailbox),
-                "bridge", BridgeContract.address(mailbox)))
+                "orders", AppContracts.all(mailbox).getFirst().orders(),
+                "bridge", AppContracts.all(mailbox).getFirst().bridge()))
         .isEqualTo(pinned);
   }
 

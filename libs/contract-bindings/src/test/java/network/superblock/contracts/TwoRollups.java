@@ -49,11 +49,15 @@ final class TwoRollups {
     contracts.steps(coordinator, supply).forEach(step -> chain.run(owner, step));
     for (var shared : SharedContract.of(contracts.mailbox())) {
       if (!chain.hasCode(shared.address())) {
-        assertThat(chain.gasUsedBy(owner, Create2Deployer.ADDRESS, shared.deployment()))
+        assertThat(chain.gasUsedBy(owner, shared.deployer(), shared.deployment()))
             .as(shared.name())
             .isLessThan(shared.gas());
       }
     }
+    chain.send(
+        owner,
+        BridgeContract.address(contracts.mailbox()),
+        BridgeContract.setUnlimitedByDefault(true));
   }
 
   /** A new account, with the same address on both chains. */

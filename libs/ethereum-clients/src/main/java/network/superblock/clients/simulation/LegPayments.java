@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import network.superblock.clients.execution.ExecutedTransaction;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.AssetTransfer;
 import network.superblock.contracts.MailboxView;
 import network.superblock.contracts.Multicall3;
@@ -35,6 +36,7 @@ final class LegPayments {
 
   private final ChainId chain;
   private final NetworkAccounts network;
+  private final AppContracts contracts;
   private final Map<Holding, BigInteger> gains = new LinkedHashMap<>();
   private final Set<Holding> deposited = new HashSet<>();
   private final Set<Address> executors = new LinkedHashSet<>();
@@ -50,9 +52,10 @@ final class LegPayments {
       MailboxView mailbox, List<Address> senders, List<? extends ExecutedTransaction> executed) {
     this.chain = mailbox.chain();
     this.network = NetworkAccounts.of(mailbox.mailbox());
+    this.contracts = AppContracts.newest(mailbox.mailbox());
     this.users = new HashSet<>(senders);
     var logs = executed.stream().flatMap(it -> it.logsAndEtherTransfers().stream()).toList();
-    this.usesBridge = logs.stream().anyMatch(log -> log.contract().equals(network.bridge()));
+    this.usesBridge = logs.stream().anyMatch(log -> log.contract().equals(contracts.bridge()));
     logs.forEach(this::record);
     this.receivers =
         gains.entrySet().stream()
@@ -66,16 +69,16 @@ final class LegPayments {
 
   private void record(ContractLog log) {
     AssetTransfer.of(log).ifPresent(this::record);
-    AssetTransfer.depositIn(log, network.bridge())
+    AssetTransfer.depositIn(log, contracts.bridge())
         .ifPresent(deposit -> {
           deposited.add(new Holding(deposit.asset(), deposit.to()));
           users.add(deposit.from());
         });
-    if (log.contract().equals(network.orders())) {
+    if (log.contract().equals(contracts.orders())) {
       OrdersContract.userOf(log)
           .ifPresent(user -> {
             users.add(user);
-            executors.add(network.executorOf(user));
+            executors.add(contracts.executorOf(user));
           });
     }
   }
@@ -96,7 +99,7 @@ final class LegPayments {
     var isReward =
         usesBridge
             && transfer.from().equals(Address.ZERO)
-            && transfer.to().equals(network.bridge());
+            && transfer.to().equals(contracts.bridge());
     if (!isBurn && !isReward) {
       gains.put(to, transfer.amount());
     }
@@ -112,7 +115,7 @@ final class LegPayments {
     var ownAccounts =
         receivers.stream().allMatch(code::containsKey)
             ? List.<Address>of()
-            : users.stream().map(user -> network.accountOf(chain, user)).toList();
+            : users.stream().map(user -> contracts.accountOf(chain, user)).toList();
     return new Payees(
         receivers.stream()
             .map(it -> new Payee(it, kindOf(it, code.getOrDefault(it, Bytes.EMPTY), ownAccounts)))

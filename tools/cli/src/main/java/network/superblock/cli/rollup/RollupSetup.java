@@ -87,7 +87,7 @@ final class RollupSetup {
    */
   void checkBeforeAdmission() {
     checkDeployer();
-    checkFunds("admin", admin, client, DEPLOYMENT_GAS + CALL_GAS + SharedContract.TOTAL_GAS);
+    checkFunds("admin", admin, client, DEPLOYMENT_GAS + CALL_GAS + SharedContract.totalGas());
   }
 
   /** Returns true if the planned transactions replace the rollup's keys in the L1 registry. */
@@ -236,7 +236,7 @@ final class RollupSetup {
             new Step(
                 "deploy the %s at %s".formatted(contract.name(), contract.address()),
                 client,
-                Create2Deployer.ADDRESS,
+                contract.deployer(),
                 contract.deployment(),
                 contract.gas()));
       }

@@ -139,7 +139,7 @@ class AuditCommandIT {
       var _ = rpc.call("evm_setAutomine", true);
       for (var each : SharedContract.of(MAILBOX)) {
         rpc.awaitSuccess(
-            rpc.sendAs(OWNER, Optional.of(Create2Deployer.ADDRESS), each.deployment(), each.gas()));
+            rpc.sendAs(OWNER, Optional.of(each.deployer()), each.deployment(), each.gas()));
       }
     }
 

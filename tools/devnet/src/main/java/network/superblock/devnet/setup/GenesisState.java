@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.Multicall3;
 import network.superblock.contracts.SharedContract;
@@ -74,10 +75,12 @@ public final class GenesisState {
               contracts.token(),
               contracts.relay()));
       for (var shared : SharedContract.of(contracts.mailbox())) {
-        owner.transact(
-            chain, Optional.of(Create2Deployer.ADDRESS), shared.deployment(), shared.gas());
+        owner.transact(chain, Optional.of(shared.deployer()), shared.deployment(), shared.gas());
         wanted.addAll(shared.accounts());
       }
+      var bridge = BridgeContract.address(contracts.mailbox());
+      owner.transact(
+          chain, Optional.of(bridge), BridgeContract.setUnlimitedByDefault(true), CALL_GAS);
       setUpToken(chain, rollup);
       wanted.addAll(EtherReserve.open(chain, rollup));
       var accounts = dump(chain);
