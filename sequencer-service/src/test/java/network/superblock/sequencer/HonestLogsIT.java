@@ -99,15 +99,24 @@ class HonestLogsIT {
         Bytes.EMPTY);
   }
 
-  /** Deploys the shared contracts and a wallet, and returns the wallet's address. */
+  /**
+   * Deploys the shared contracts and a wallet, lets the bridge move ether, and returns the wallet's
+   * address.
+   */
   private Address deploy(TestRollup rollup) {
     var creation = Bytes.fromHex("6d").concat(WALLET).concat(Bytes.fromHex("5f52600e6012f3"));
     var wallet = new SharedContract("wallet", Hash32.ZERO, creation, 100_000, 0);
     var all =
         Stream.concat(Stream.of(wallet), SharedContract.of(rollup.mailbox()).stream())
             .map(it -> sign(rollup, it.deployer(), it.deployment(), 0, it.gas()));
+    var limit =
+        rollup.leg(
+            TestRollup.DEPLOYER,
+            BridgeContract.address(rollup.mailbox()),
+            BridgeContract.setEtherLimit(BigInteger.TEN));
+    var transactions = Stream.concat(all, Stream.of(limit.raw())).toList();
     var built =
-        (BuildResult.Built) rollup.client().build(rollup.next(wallet.address()), all.toList());
+        (BuildResult.Built) rollup.client().build(rollup.next(wallet.address()), transactions);
     assertThat(rollup.client().adopt(built.payload())).isInstanceOf(PayloadStatus.Valid.class);
     return wallet.address();
   }

@@ -13,6 +13,7 @@ import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import network.superblock.api.ApiJson;
@@ -27,6 +28,7 @@ import network.superblock.api.xt.XtQuote;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.XtSigner;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Permit2;
@@ -126,6 +128,7 @@ class PreparationIT {
     var from = wallet.address();
     var token = Address.fromHex("70".repeat(20));
     var bridge = BridgeContract.address(TestNetwork.MAILBOX);
+    var oldest = AppContracts.all(TestNetwork.MAILBOX).getFirst();
     var approval = TokenContract.approve(bridge, BigInteger.TEN);
     var onTheToken =
         List.of(
@@ -134,7 +137,8 @@ class PreparationIT {
             UnsignedCall.of(from, token, TokenContract.approve(token, BigInteger.TEN)),
             UnsignedCall.of(from, token, TokenContract.transfer(bridge, BigInteger.TEN)),
             UnsignedCall.of(from, token, approval.concat(approval)),
-            new UnsignedCall(from, token, "1", approval, null, null, null));
+            new UnsignedCall(from, token, "1", approval, null, null, null),
+            UnsignedCall.of(from, token, TokenContract.approve(oldest.bridge(), BigInteger.TEN)));
     var calls = request(onTheToken, onTheToken.getFirst());
     var unsafe = Stream.of(2, 3, 4, 5).map(index -> new TransactionPosition(A, index)).toList();
 
@@ -450,6 +454,26 @@ class PreparationIT {
             "\"chainId\":" + A)
         .forEach((valid, absurd) ->
             assertProblem(raw.post(PATH, json.replace(valid, absurd)), 400, "malformed-body"));
+  }
+
+  @Test
+  void aQuoteChecksTheMinimumWithTheOrdersContractThatItsLastCallAddresses() {
+    behaves(_ -> REVERTED);
+    var gas = new XtQuote.QuotedGas(USED, USED);
+    var added = new XtQuote.AddedLeg(B, List.of(A), A, List.of(), gas);
+    Function<Address, PreparedXt> calling =
+        to -> {
+          var call = UnsignedCall.of(wallet.address(), to, Bytes.EMPTY);
+          var shape = XtQuote.QuotedCall.of(to, call.input(), gas);
+          var quote = new XtQuote(A, List.of(shape), List.of(), List.of(added));
+          return prepare(UnsignedXt.of(A, call).withQuote(quote));
+        };
+
+    for (var version : AppContracts.all(TestNetwork.MAILBOX)) {
+      assertThat(firstOfLeg(calling.apply(version.orders()), 1).to())
+          .isEqualToIgnoringCase(version.orders().toString());
+    }
+    assertThat(calling.apply(APP).wouldCommit()).as("a simulation replaces the quote").isFalse();
   }
 
   @Test

@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import network.superblock.api.Page;
+import network.superblock.api.xt.LegCalls;
 import network.superblock.api.xt.XtReport;
 import network.superblock.client.XtApi;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
@@ -123,6 +125,21 @@ class SearchIT {
   }
 
   @Test
+  void theOrdersAndTheBridgeOfEveryVersionAreIndexed() {
+    for (var version : AppContracts.all(TestNetwork.MAILBOX)) {
+      var user = contract(200 + version.version());
+      var app = contract(210 + version.version());
+      var xt = started(new Wallet(920 + version.version()).xt(A, B));
+      candidate(A, xt, 1, order(version.orders(), user));
+      candidate(B, xt, 1, served(TestNetwork.MAILBOX, B, version.bridge(), bridgeCall(app)));
+      commit(xt);
+
+      assertThat(ids(xts.ofAccount(user, null, null))).containsExactly(xt);
+      assertThat(ids(xts.ofAccount(app, null, null))).containsExactly(xt);
+    }
+  }
+
+  @Test
   void aContractHasTheCommittedXtsThatCalledIt() {
     var mailbox = TestNetwork.MAILBOX;
     var bridge = BridgeContract.address(mailbox);
@@ -182,6 +199,7 @@ class SearchIT {
     var contracts = requireNonNull(xts.calls(xt.id()).get(1).contracts());
     assertThat(contracts.mailbox()).isEqualTo(TestNetwork.MAILBOX);
     assertThat(contracts.orders()).isEqualTo(ORDERS);
+    assertThat(contracts.versions()).map(LegCalls.ContractVersion::version).containsExactly(1, 2);
     assertThat(
             List.of(
                 contracts.router(), contracts.adapter(), contracts.orders(), contracts.bridge()))

@@ -33,9 +33,11 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
   /**
    * Decodes the calls in a mailbox message: one, or the token bridge's list. Other messages have
    * none.
+   *
+   * @param bridges every version of the token bridge
    */
   public static List<RoutedCall> of(
-      MailboxMessage message, Address router, Address bridge, Address adapter) {
+      MailboxMessage message, Address router, List<Address> bridges, Address adapter) {
     var data = message.data();
     if (!message.header().sender().equals(router)
         || !message.header().receiver().equals(router)
@@ -46,10 +48,10 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
     }
     var target = addressBefore(CALL_HEAD, data);
     var input = data.slice(CALL_HEAD, data.size());
-    if (target.equals(bridge)
+    if (bridges.contains(target)
         && TOKEN_BRIDGE.isCallOf("receiveCall", input)
         && input.size() >= BRIDGE_HEAD + LISTED_CALL_HEAD) {
-      return listedIn(input, bridge);
+      return listedIn(input, target);
     }
     if (target.equals(adapter)
         && ERC7786_ADAPTER.isCallOf("deliver", input)

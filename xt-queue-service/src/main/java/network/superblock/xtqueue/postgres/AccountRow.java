@@ -12,6 +12,7 @@ import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.message.block.LegResult;
+import network.superblock.xtqueue.xt.RollupContracts;
 
 /** A row of the table {@code xt_account} that comes from a leg's logs. */
 record AccountRow(Address account, Role role) {
@@ -30,7 +31,11 @@ record AccountRow(Address account, Role role) {
    */
   static List<AccountRow> of(ChainId chain, LegResult leg, ContractAddresses contracts) {
     var logs = leg.transactions().stream().flatMap(each -> each.logs().stream()).toList();
-    var orders = logs.stream().filter(log -> log.contract().equals(contracts.orders())).toList();
+    var orders =
+        logs.stream()
+            .filter(log ->
+                contracts.versions().stream().anyMatch(it -> it.orders().equals(log.contract())))
+            .toList();
     var users = orders.stream().flatMap(log -> OrdersContract.userOf(log).stream());
     var apps = orders.stream().flatMap(log -> OrdersContract.appOf(log).stream());
     var targets =
@@ -51,7 +56,7 @@ record AccountRow(Address account, Role role) {
     try {
       var event = MailboxEvent.read(chain, log.topics(), log.data());
       return event.orElse(null) instanceof MailboxAccess.Consumed(var message)
-          ? RoutedCall.of(message, contracts.router(), contracts.bridge(), contracts.adapter())
+          ? RollupContracts.callsIn(message, contracts)
           : List.of();
     } catch (MalformedAbiException _) {
       return List.of();

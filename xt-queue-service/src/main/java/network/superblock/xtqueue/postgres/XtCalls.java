@@ -3,6 +3,7 @@ package network.superblock.xtqueue.postgres;
 import static java.util.Objects.requireNonNull;
 
 import java.util.List;
+import java.util.stream.Stream;
 import network.superblock.api.xt.LegCalls;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
@@ -92,7 +93,10 @@ public final class XtCalls {
                     row.recipient(),
                     row.selector(),
                     xt.columns().status().wasCommitted() ? new Wei(row.value()) : null));
+    var called = shown.stream().flatMap(row -> Stream.ofNullable(row.recipient())).toList();
     return new LegCalls(
-        chain, mailboxes.mailboxOf(chain).map(contracts::forMailbox).orElse(null), calls.toList());
+        chain,
+        mailboxes.mailboxOf(chain).map(it -> contracts.forXt(it, called)).orElse(null),
+        calls.toList());
   }
 }

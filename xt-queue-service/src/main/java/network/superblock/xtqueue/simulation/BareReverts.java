@@ -1,7 +1,6 @@
 package network.superblock.xtqueue.simulation;
 
 import java.util.List;
-import network.superblock.contracts.RoutedCall;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.mailbox.MailboxMessage;
@@ -58,10 +57,7 @@ final class BareReverts {
 
   private List<String> callsIn(ChainId chain, List<MailboxMessage> inbox) {
     return mailboxes.mailboxOf(chain).map(contracts::forMailbox).stream()
-        .flatMap(own ->
-            inbox.stream()
-                .flatMap(
-                    it -> RoutedCall.of(it, own.router(), own.bridge(), own.adapter()).stream()))
+        .flatMap(own -> inbox.stream().flatMap(it -> RollupContracts.callsIn(it, own).stream()))
         .filter(call -> !call.createsWrapper())
         .map(call -> call.selector() + " on " + call.app())
         .distinct()

@@ -13,6 +13,7 @@ import network.superblock.api.xt.XtQuote;
 import network.superblock.api.xt.XtQuote.AddedLeg;
 import network.superblock.api.xt.XtQuote.QuotedCall;
 import network.superblock.api.xt.XtQuote.QuotedGas;
+import network.superblock.contracts.AppContracts;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -53,7 +54,9 @@ final class Quotes {
   /**
    * Returns the quote of a simulated xT; empty if it could not be reused safely. Only the last call
    * of the user's only leg may use the mailbox, because the added legs then fail if it stops doing
-   * so. A view rules a quote out too, because its request contains the call's arguments.
+   * so. A view rules a quote out too, because its request contains the call's arguments. The last
+   * call must also be that of the {@code Orders} whose minimum an added leg checks, because a quote
+   * names that contract nowhere else.
    */
   static Optional<XtQuote> of(UnsignedXt xt, ServeLegs found, List<MeasuredLeg> legs) {
     var home = legs.getFirst();
@@ -63,7 +66,10 @@ final class Quotes {
         || found.hasViews()
         || calls.stream().anyMatch(call -> call.to() == null)
         || home.results().stream().limit(calls.size() - 1).anyMatch(CallResult::usedMailbox)
-        || added.stream().anyMatch(leg -> found.callersOf(leg.chain()).isEmpty())) {
+        || added.stream().anyMatch(leg -> found.callersOf(leg.chain()).isEmpty())
+        || added.stream()
+            .flatMap(leg -> found.originOf(leg.chain()).stream())
+            .anyMatch(origin -> !origin.orders().equals(calls.getLast().to()))) {
       return Optional.empty();
     }
     var quoted =
@@ -77,7 +83,7 @@ final class Quotes {
                 new AddedLeg(
                     leg.chain(),
                     found.callersOf(leg.chain()),
-                    found.originOf(leg.chain()).orElse(null),
+                    found.originOf(leg.chain()).map(ServeLegs.Origin::chain).orElse(null),
                     inboxOf(leg),
                     gasOf(leg, 0)));
     var quote = new XtQuote(home.chain(), quoted.toList(), inboxOf(home), served.toList());
@@ -132,6 +138,12 @@ final class Quotes {
     return new QuotedGas(Math.max(one.limit(), other.limit()), Math.min(one.used(), other.used()));
   }
 
+  /** Returns false if a quote's legs check a minimum, but its last call is not one of Orders. */
+  static boolean namesItsOrders(XtQuote quote, Address mailbox) {
+    return quote.addedLegs().stream().allMatch(leg -> leg.origin() == null)
+        || AppContracts.withOrders(mailbox, quote.calls().getLast().to()).isPresent();
+  }
+
   /** Returns the legs of a request whose calls have the shape of this quote. */
   static List<QuotedLeg> legsOf(UnsignedXt xt, XtQuote quote, Address mailbox) {
     var legs = new ArrayList<QuotedLeg>();
@@ -144,7 +156,8 @@ final class Quotes {
               mailbox,
               requireNonNull(xt.serveFrom()),
               added.callers(),
-              Optional.ofNullable(added.origin()));
+              Optional.ofNullable(added.origin())
+                  .map(chain -> new ServeLegs.Origin(chain, quote.calls().getLast().to())));
       legs.add(
           new QuotedLeg(
               new UnsignedLeg(added.chainId(), List.of(call)),

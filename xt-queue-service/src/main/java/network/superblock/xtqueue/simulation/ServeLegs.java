@@ -23,6 +23,7 @@ import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.api.xt.XtQuote;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
@@ -51,6 +52,14 @@ import network.superblock.xtqueue.domain.scheduler.planning.Planner;
  */
 final class ServeLegs implements Simulation.Legs {
 
+  /**
+   * An order whose minimum output an added leg checks.
+   *
+   * @param chain the rollup that executes the order
+   * @param orders the version of {@code Orders} that executes it, and alone can read its messages
+   */
+  record Origin(ChainId chain, Address orders) {}
+
   static final int MAX_ADDED = XtQuote.MAX_ADDED_LEGS;
 
   /** The type bytes of the mailbox messages that carry a cross-rollup call: Call and Post. */
@@ -65,15 +74,14 @@ final class ServeLegs implements Simulation.Legs {
   private final Optional<Address> signer;
   private final Address mailbox;
   private final Address router;
-  private final Address orders;
   private final Predicate<ChainId> isActive;
   private final ViewCalls views;
 
   /** For each rollup that the xT calls, the rollup that each incoming call is from, in order. */
   private final SortedMap<ChainId, List<ChainId>> callers = new TreeMap<>();
 
-  /** For each rollup that checks an order's minimum output, the rollup the order came from. */
-  private final Map<ChainId, ChainId> origins = new HashMap<>();
+  /** For each rollup that checks an order's minimum output, where the order came from. */
+  private final Map<ChainId, Origin> origins = new HashMap<>();
 
   /** The calls that need a view call's result from another rollup, and so revert outside an xT. */
   private final Set<UnsignedCall> needingViews = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -83,7 +91,6 @@ final class ServeLegs implements Simulation.Legs {
     this.signer = Optional.ofNullable(xt.serveFrom());
     this.mailbox = mailbox;
     this.router = CallRouterContract.address(mailbox);
-    this.orders = OrdersContract.address(mailbox);
     this.isActive = isActive;
     this.views = new ViewCalls(router);
   }
@@ -126,8 +133,8 @@ final class ServeLegs implements Simulation.Legs {
     return List.copyOf(requireNonNull(callers.get(chain)));
   }
 
-  /** Returns the rollup of the order whose minimum output an added leg checks, if it checks one. */
-  Optional<ChainId> originOf(ChainId chain) {
+  /** Returns the order whose minimum output an added leg checks, if it checks one. */
+  Optional<Origin> originOf(ChainId chain) {
     return Optional.ofNullable(origins.get(chain));
   }
 
@@ -137,12 +144,12 @@ final class ServeLegs implements Simulation.Legs {
 
   /** Builds the only call of an added leg, from its {@link #callersOf} and {@link #originOf}. */
   static UnsignedCall serveCall(
-      Address mailbox, Address signer, List<ChainId> callers, Optional<ChainId> origin) {
+      Address mailbox, Address signer, List<ChainId> callers, Optional<Origin> origin) {
     return origin.isEmpty()
         ? UnsignedCall.of(
             signer, CallRouterContract.address(mailbox), CallRouterContract.serve(callers))
         : UnsignedCall.of(
-            signer, OrdersContract.address(mailbox), OrdersContract.serve(origin.get(), callers));
+            signer, origin.get().orders(), OrdersContract.serve(origin.get().chain(), callers));
   }
 
   @Override
@@ -245,7 +252,8 @@ final class ServeLegs implements Simulation.Legs {
   private void checkMinimum(Planner planner, ChainId chain) {
     var minimum = planner.unreadBy(chain).stream().filter(this::isMinimum).findFirst();
     if (minimum.isPresent() && !origins.containsKey(chain)) {
-      origins.put(chain, minimum.get().header().source());
+      var header = minimum.get().header();
+      origins.put(chain, new Origin(header.source(), header.sender()));
       planner.runAgain(chain);
     }
   }
@@ -363,7 +371,7 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   private boolean isMinimum(MailboxMessage message) {
-    return isBetween(orders, message);
+    return AppContracts.all(mailbox).stream().anyMatch(it -> isBetween(it.orders(), message));
   }
 
   private static boolean isBetween(Address contract, MailboxMessage message) {

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
-import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.Permit2;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -60,8 +60,8 @@ record UnsafeAlone(RollupMailboxes mailboxes) {
   }
 
   /**
-   * Returns whether a call only approves the bridge or Permit2. The bridge takes tokens only from
-   * its caller, and Permit2 only with their owner's consent.
+   * Returns whether a call only approves a version of the bridge, or Permit2. A bridge takes tokens
+   * only from its caller, and Permit2 only with their owner's consent.
    */
   private boolean isHarmless(Call call, ChainId chain) {
     var data = call.data();
@@ -72,8 +72,11 @@ record UnsafeAlone(RollupMailboxes mailboxes) {
       return false;
     }
     var spender = data.slice(APPROVE.size(), APPROVE.size() + AbiWord.SIZE);
-    Stream<Address> bridge = mailboxes.mailboxOf(chain).map(BridgeContract::address).stream();
-    return Stream.concat(bridge, Stream.of(Permit2.ADDRESS))
+    Stream<Address> bridges =
+        mailboxes.mailboxOf(chain).stream()
+            .flatMap(mailbox -> AppContracts.all(mailbox).stream())
+            .map(AppContracts::bridge);
+    return Stream.concat(bridges, Stream.of(Permit2.ADDRESS))
         .anyMatch(own -> AbiWord.of(own).bytes().equals(spender));
   }
 

@@ -175,7 +175,7 @@ public final class XtPreparer {
    */
   public Mono<PreparedXt> prepare(
       User caller, UnsignedXt xt, Format format, boolean checksFunds, boolean simulates) {
-    var quote = Quotes.fitting(xt).filter(it -> !simulates && hasOnlyActiveRollups(it));
+    var quote = Quotes.fitting(xt).filter(it -> !simulates && isUsable(it));
     if (quote.isPresent()) {
       // A quote may overstate the gas. So only a simulation refuses calls, and it replaces the
       // quote.
@@ -213,6 +213,11 @@ public final class XtPreparer {
     var legs = plan.legs().all();
     requireAdmissible(legs, deadlineOf(xt, LIFETIME), /* mayGrow= */ false);
     return PreparedXt.resultsOnly(legs.stream().map(leg -> plan.resultsOf(leg.chainId())).toList());
+  }
+
+  private boolean isUsable(XtQuote quote) {
+    return hasOnlyActiveRollups(quote)
+        && Quotes.namesItsOrders(quote, mailboxes.mailboxOf(quote.chainId()).orElseThrow());
   }
 
   private boolean hasOnlyActiveRollups(XtQuote quote) {

@@ -20,7 +20,7 @@ import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.clients.execution.rpc.Tracers;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.clients.simulation.LegSimulator;
-import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Permit2;
 import network.superblock.ethereum.Address;
@@ -215,26 +215,19 @@ public final class TraceNodes {
 
     CallTree tree(ChainId first) {
       var own = contracts.forMailbox(mailboxOf(first));
-      var names =
-          Map.of(
-              own.mailbox(),
-              "Mailbox",
-              own.router(),
-              "CallRouter",
-              CallRouterContract.proxyCode(own.router()),
-              "CallProxy",
-              own.adapter(),
-              "Erc7786Adapter",
-              own.orders(),
-              "Orders",
-              own.bridge(),
-              "TokenBridge",
-              BridgeContract.wrapperCode(own.bridge()),
-              "WrappedToken",
-              BridgeContract.accountCode(own.bridge()),
-              "RemoteAccount",
-              Permit2.ADDRESS,
-              "Permit2");
+      var names = new HashMap<Address, String>();
+      names.put(own.mailbox(), "Mailbox");
+      names.put(own.router(), "CallRouter");
+      names.put(CallRouterContract.proxyCode(own.router()), "CallProxy");
+      names.put(own.adapter(), "Erc7786Adapter");
+      names.put(Permit2.ADDRESS, "Permit2");
+      for (var version : AppContracts.all(own.mailbox())) {
+        names.put(version.orders(), "Orders");
+        names.put(version.bridge(), "TokenBridge");
+        names.put(version.wrapperCode(), "WrappedToken");
+        names.put(version.accountCode(), "RemoteAccount");
+        version.executorCode().ifPresent(code -> names.put(code, "OrderExecutor"));
+      }
       var decoder =
           new CallDecoder(codes(), names, artifacts.map(Artifacts::contracts).orElse(List.of()));
       return new CallTree(transactions, isTruncated, own.mailbox(), decoder);

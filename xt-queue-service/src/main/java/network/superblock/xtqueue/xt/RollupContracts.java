@@ -1,12 +1,16 @@
 package network.superblock.xtqueue.xt;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.api.xt.LegCalls.ContractAddresses;
-import network.superblock.contracts.BridgeContract;
+import network.superblock.api.xt.LegCalls.ContractVersion;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.CallRouterContract;
-import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.RoutedCall;
 import network.superblock.ethereum.Address;
+import network.superblock.protocol.mailbox.MailboxMessage;
 import org.springframework.stereotype.Component;
 
 /** Caches the addresses of the network's contracts, since deriving one hashes its bytecode. */
@@ -27,7 +31,36 @@ public final class RollupContracts {
                 mailbox,
                 CallRouterContract.address(mailbox),
                 CallRouterContract.adapter(mailbox),
-                OrdersContract.address(mailbox),
-                BridgeContract.address(mailbox)));
+                AppContracts.newest(mailbox).orders(),
+                AppContracts.newest(mailbox).bridge(),
+                AppContracts.all(mailbox).stream()
+                    .map(it -> new ContractVersion(it.version(), it.orders(), it.bridge()))
+                    .toList()));
+  }
+
+  /**
+   * Returns {@link #forMailbox} with the newest version of {@code Orders} and the bridge that an xT
+   * calls, if it calls any.
+   */
+  public ContractAddresses forXt(Address mailbox, Collection<Address> called) {
+    var all = forMailbox(mailbox);
+    return all.versions().reversed().stream()
+        .filter(it -> called.contains(it.orders()) || called.contains(it.bridge()))
+        .findFirst()
+        .map(it ->
+            new ContractAddresses(
+                mailbox, all.router(), all.adapter(), it.orders(), it.bridge(), all.versions()))
+        .orElse(all);
+  }
+
+  /**
+   * Decodes the cross-rollup calls in a message, also those that any version of the bridge carries.
+   */
+  public static List<RoutedCall> callsIn(MailboxMessage message, ContractAddresses contracts) {
+    return RoutedCall.of(
+        message,
+        contracts.router(),
+        contracts.versions().stream().map(ContractVersion::bridge).toList(),
+        contracts.adapter());
   }
 }

@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
@@ -31,6 +33,8 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each test says which messages a rollup writes and reads for each call data that it may get. */
 class ServeLegsTest {
@@ -98,10 +102,15 @@ class ServeLegsTest {
     assertThat(found).endsWith(leg(B, ROUTER, serve(A)), leg(C, ROUTER, serve(B, A)));
   }
 
-  @Test
-  void checksAnOrdersMinimumOnlyAroundAllCalls() {
-    var minimum = message(ORDERS, A, C, 0, 0);
-    var end = message(ORDERS, A, C, 1, 0);
+  static Stream<Address> versionsOfOrders() {
+    return AppContracts.all(MAILBOX).stream().map(AppContracts::orders);
+  }
+
+  @ParameterizedTest
+  @MethodSource("versionsOfOrders")
+  void checksAnOrdersMinimumOnlyAroundAllCalls(Address orders) {
+    var minimum = message(orders, A, C, 0, 0);
+    var end = message(orders, A, C, 1, 0);
     var checked = OrdersContract.serve(A, List.of(B));
     runs(A, APP, minimum, call(A, B, 0), result(B, A, 1), end);
     runs(B, serve(A), call(A, B, 0), call(B, C, 0), result(C, B, 1), result(B, A, 1));
@@ -110,7 +119,7 @@ class ServeLegsTest {
     runs(C, checked, minimum, call(B, C, 0), result(C, B, 1), end);
 
     assertThat(prepare(USER, A)).isEmpty();
-    assertThat(found).endsWith(leg(B, ROUTER, serve(A)), leg(C, ORDERS, checked));
+    assertThat(found).endsWith(leg(B, ROUTER, serve(A)), leg(C, orders, checked));
   }
 
   @Test

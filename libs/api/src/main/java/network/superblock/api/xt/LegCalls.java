@@ -46,9 +46,26 @@ public record LegCalls(
    * @param mailbox carries the messages between the legs of an xT
    * @param router makes and serves calls between rollups
    * @param adapter the ERC-7786 gateway on top of the router
-   * @param orders executes users' signed orders
-   * @param bridge moves tokens between rollups
+   * @param orders executes users' orders. It is the version that the xT's public calls address, or
+   *     else the newest
+   * @param bridge moves tokens between rollups. It has the same version as {@code orders}
+   * @param versions every version of these two contracts, oldest first, whether or not the rollup
+   *     has deployed it
    */
   public record ContractAddresses(
-      Address mailbox, Address router, Address adapter, Address orders, Address bridge) {}
+      Address mailbox,
+      Address router,
+      Address adapter,
+      Address orders,
+      Address bridge,
+      List<ContractVersion> versions) {}
+
+  /**
+   * One version of the contracts for orders and tokens.
+   *
+   * @param version its number, from 1
+   * @param orders executes users' orders
+   * @param bridge moves tokens between rollups
+   */
+  public record ContractVersion(int version, Address orders, Address bridge) {}
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import network.superblock.clients.execution.ExecutedTransaction;
 import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.AssetTransfer;
@@ -36,7 +37,7 @@ final class LegPayments {
 
   private final ChainId chain;
   private final NetworkAccounts network;
-  private final AppContracts contracts;
+  private final List<AppContracts> versions;
   private final Map<Holding, BigInteger> gains = new LinkedHashMap<>();
   private final Set<Holding> deposited = new HashSet<>();
   private final Set<Address> executors = new LinkedHashSet<>();
@@ -44,7 +45,9 @@ final class LegPayments {
   /** The accounts that sign, bridge or order in this leg. */
   private final Set<Address> users;
 
-  private final boolean usesBridge;
+  /** The versions of the bridge that log anything in this leg. */
+  private final Set<Address> usedBridges;
+
   private final List<Address> receivers;
 
   /** Reads the logs of a leg whose transactions have these senders. */
@@ -52,10 +55,14 @@ final class LegPayments {
       MailboxView mailbox, List<Address> senders, List<? extends ExecutedTransaction> executed) {
     this.chain = mailbox.chain();
     this.network = NetworkAccounts.of(mailbox.mailbox());
-    this.contracts = AppContracts.newest(mailbox.mailbox());
+    this.versions = AppContracts.all(mailbox.mailbox());
     this.users = new HashSet<>(senders);
     var logs = executed.stream().flatMap(it -> it.logsAndEtherTransfers().stream()).toList();
-    this.usesBridge = logs.stream().anyMatch(log -> log.contract().equals(contracts.bridge()));
+    this.usedBridges =
+        versions.stream()
+            .map(AppContracts::bridge)
+            .filter(bridge -> logs.stream().anyMatch(log -> log.contract().equals(bridge)))
+            .collect(Collectors.toSet());
     logs.forEach(this::record);
     this.receivers =
         gains.entrySet().stream()
@@ -69,16 +76,20 @@ final class LegPayments {
 
   private void record(ContractLog log) {
     AssetTransfer.of(log).ifPresent(this::record);
-    AssetTransfer.depositIn(log, contracts.bridge())
+    versions.forEach(version -> record(log, version));
+  }
+
+  private void record(ContractLog log, AppContracts version) {
+    AssetTransfer.depositIn(log, version.bridge())
         .ifPresent(deposit -> {
           deposited.add(new Holding(deposit.asset(), deposit.to()));
           users.add(deposit.from());
         });
-    if (log.contract().equals(contracts.orders())) {
+    if (log.contract().equals(version.orders())) {
       OrdersContract.userOf(log)
           .ifPresent(user -> {
             users.add(user);
-            executors.add(contracts.executorOf(user));
+            executors.add(version.executorOf(user));
           });
     }
   }
@@ -96,10 +107,7 @@ final class LegPayments {
     gains.remove(from);
     var isBurn = transfer.to().equals(Address.ZERO);
     // Some tokens mint a second token to each account whose balance changes, such as the bridge.
-    var isReward =
-        usesBridge
-            && transfer.from().equals(Address.ZERO)
-            && transfer.to().equals(contracts.bridge());
+    var isReward = transfer.from().equals(Address.ZERO) && usedBridges.contains(transfer.to());
     if (!isBurn && !isReward) {
       gains.put(to, transfer.amount());
     }
@@ -115,7 +123,9 @@ final class LegPayments {
     var ownAccounts =
         receivers.stream().allMatch(code::containsKey)
             ? List.<Address>of()
-            : users.stream().map(user -> contracts.accountOf(chain, user)).toList();
+            : users.stream()
+                .flatMap(user -> versions.stream().map(it -> it.accountOf(chain, user)))
+                .toList();
     return new Payees(
         receivers.stream()
             .map(it -> new Payee(it, kindOf(it, code.getOrDefault(it, Bytes.EMPTY), ownAccounts)))
