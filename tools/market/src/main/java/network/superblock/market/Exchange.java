@@ -3,6 +3,7 @@ package network.superblock.market;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.Stream;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Multicall3;
@@ -19,6 +20,7 @@ import network.superblock.ethereum.transaction.Wei;
  * where a Uniswap pool trades silver against wrapped gold.
  *
  * @param rollups all rollups of the network, starting with A and B
+ * @param contracts the version of {@code Orders} and the bridge on which the users trade
  * @param router the network's call router
  * @param swapRouter Uniswap's router on B
  */
@@ -26,7 +28,7 @@ record Exchange(
     List<RollupNodes> rollups,
     Side a,
     Side b,
-    Address bridge,
+    AppContracts contracts,
     Address router,
     Address swapRouter,
     Address poolOpener) {
@@ -75,10 +77,10 @@ record Exchange(
    * Adds the simulated market's contract deployments to each rollup's transaction batch. The
    * wrapped tokens are created later, by the first bridge transfers.
    */
-  static Exchange deploy(Address mailbox, List<LocalBatch> batches) {
+  static Exchange deploy(Address mailbox, AppContracts contracts, List<LocalBatch> batches) {
     var onA = batches.get(0);
     var onB = batches.get(1);
-    var bridge = BridgeContract.address(mailbox);
+    var bridge = contracts.bridge();
     var gold = onA.create(MarketCode.token(ISSUE, GOLD));
     var silver = onB.create(MarketCode.token(ISSUE, SILVER));
     var approval = Words.call("approve(address,uint256)", bridge, ISSUE);
@@ -101,11 +103,15 @@ record Exchange(
         onB.create(MarketCode.uniswap("v3-periphery", "SwapRouter", factory, Address.ZERO));
     var poolOpener = onB.create(MarketCode.own("PoolOpener", factory, goldOnB, silver));
     var rollups = batches.stream().map(LocalBatch::rollup).toList();
-    return new Exchange(rollups, a, b, bridge, router, swapRouter, poolOpener);
+    return new Exchange(rollups, a, b, contracts, router, swapRouter, poolOpener);
   }
 
   private static Address wrapperOf(Address bridge, RollupNodes home, Address token) {
     return home.best().read(bridge, BridgeContract.wrapperOf(home.chain(), token));
+  }
+
+  Address bridge() {
+    return contracts.bridge();
   }
 
   Address goldOn(Side side) {
@@ -162,7 +168,7 @@ record Exchange(
       allow(onB, b, goldOn(b), user, swapRouter);
       allow(onB, b, silverOn(b), user, swapRouter);
     } else if (role != TraderRole.NEWCOMER) {
-      allow(onA, a, goldOn(a), user, role.orders() ? Permit2.ADDRESS : bridge);
+      allow(onA, a, goldOn(a), user, role.orders() ? Permit2.ADDRESS : bridge());
     }
   }
 
@@ -171,7 +177,7 @@ record Exchange(
     onA.pay(wallet.address(), CENTIETHER.times(5));
     onB.pay(wallet.address(), CENTIETHER.times(5));
     give(onA, goldOn(a), wallet, LARGEST_TRADE);
-    allow(onA, a, goldOn(a), wallet, bridge);
+    allow(onA, a, goldOn(a), wallet, bridge());
   }
 
   /** Adds an ordinary swap on rollup B to the batch, without a slippage limit. */
@@ -190,7 +196,7 @@ record Exchange(
 
   /** Returns the account on rollup B through which the bridge makes this sender's calls. */
   Address accountOf(Address sender) {
-    return a.nodes().best().read(bridge, BridgeContract.accountOf(a.chain(), sender));
+    return a.nodes().best().read(bridge(), BridgeContract.accountOf(a.chain(), sender));
   }
 
   /** Returns a transfer of gold from rollup A to the user's own address on B. */

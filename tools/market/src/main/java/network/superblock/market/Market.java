@@ -35,6 +35,7 @@ import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
 import network.superblock.client.XtException;
 import network.superblock.client.XtSigner;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
@@ -103,7 +104,7 @@ public final class Market implements AutoCloseable {
   private CountDownLatch stop = new CountDownLatch(0);
   private volatile Optional<RoutedPool> routedPool = Optional.empty();
 
-  private Market(MarketNetwork network, Crowd crowd, long seed) {
+  private Market(MarketNetwork network, AppContracts contracts, Crowd crowd, long seed) {
     this.network = network;
     this.seeds = new Random(seed);
     this.client = new SuperblockClient(network.address());
@@ -113,7 +114,7 @@ public final class Market implements AutoCloseable {
             .map(
                 it -> new LocalBatch(new RollupNodes(it.getKey(), it.getValue()), network.funder()))
             .toList();
-    this.exchange = Exchange.deploy(network.mailbox(), batches);
+    this.exchange = Exchange.deploy(network.mailbox(), contracts, batches);
     var historyOfA = new TokenHistory(exchange, exchange.a());
     this.historyOfB = new TokenHistory(exchange, exchange.b());
     this.bookkeeper =
@@ -242,7 +243,8 @@ public final class Market implements AutoCloseable {
 
   /**
    * Deploys new tokens and a pool on a healthy network, and funds the users. Two xTs create the
-   * wrapped tokens, and are included in the accounting. Trading does not start yet.
+   * wrapped tokens, and are included in the accounting. Trading does not start yet. The users trade
+   * on the {@linkplain MarketNetwork#newestContracts newest contracts}.
    *
    * @param seed determines each user's amounts, directions and pauses, but not their interleaving
    * @throws IllegalStateException if Uniswap's packages are missing, a mempool rejects the funder's
@@ -250,7 +252,12 @@ public final class Market implements AutoCloseable {
    * @throws NodeException if a transaction fails or is not included
    */
   public static Market open(MarketNetwork network, Crowd crowd, long seed) {
-    return new Market(network, crowd, seed);
+    return open(network, network.newestContracts(), crowd, seed);
+  }
+
+  /** Opens a market on one version of the contracts, which both of its rollups must have. */
+  public static Market open(MarketNetwork network, AppContracts contracts, Crowd crowd, long seed) {
+    return new Market(network, contracts, crowd, seed);
   }
 
   /**

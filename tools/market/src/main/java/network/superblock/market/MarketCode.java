@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import network.superblock.contracts.AppContracts;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
@@ -29,6 +31,14 @@ final class MarketCode {
     var offset = 2L * AbiWord.SIZE;
     var text = Arrays.copyOf(name.getBytes(StandardCharsets.US_ASCII), AbiWord.SIZE);
     return own("PlainToken", supply, offset, (long) name.length(), Hash32.of(text));
+  }
+
+  /** Returns the creation code of a reserve for the wrappers of one version of the bridge. */
+  static Bytes reserve(
+      AppContracts contracts, Address wrapper, Address local, long fee, Address funder) {
+    var name = contracts.version() == 1 ? "Reserve" : "ReserveV" + contracts.version();
+    var artifact = AppContracts.class.getResourceAsStream("/contracts/" + name + ".json");
+    return creation(JsonMapper.shared().readTree(artifact), wrapper, local, fee, funder);
   }
 
   /** Returns a Uniswap contract's creation code from npm. For licence reasons, no jar has it. */

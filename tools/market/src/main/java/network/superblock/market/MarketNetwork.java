@@ -4,6 +4,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import network.superblock.contracts.AppContracts;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
@@ -26,6 +27,24 @@ public record MarketNetwork(
     if (nodes.size() < 2) {
       throw new IllegalArgumentException("the market needs two rollups, not " + nodes.keySet());
     }
+  }
+
+  /**
+   * Finds the newest version of {@code Orders} and the bridge that rollups A and B have deployed.
+   *
+   * @throws IllegalStateException if they have none in common
+   */
+  public AppContracts newestContracts() {
+    var clients =
+        nodes.entrySet().stream()
+            .limit(2)
+            .map(it -> new RollupNodes(it.getKey(), it.getValue()).best())
+            .toList();
+    return AppContracts.all(mailbox).reversed().stream()
+        .filter(it -> clients.stream().noneMatch(client -> client.codeAt(it.bridge()).isEmpty()))
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalStateException("the market's rollups have no bridge in common"));
   }
 
   /** Describes a network with one execution client per rollup. */

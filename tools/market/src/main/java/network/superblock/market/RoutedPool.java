@@ -62,9 +62,11 @@ final class RoutedPool {
 
     this.goldReserve =
         onB.create(
-            ReserveContract.creation(exchange.b().wrapper(), gold, FEE_IN_MILLIONTHS, funder));
+            MarketCode.reserve(
+                exchange.contracts(), exchange.b().wrapper(), gold, FEE_IN_MILLIONTHS, funder));
     this.etherReserve =
-        onB.create(ReserveContract.creation(etherOfA, ETHER, FEE_IN_MILLIONTHS, funder));
+        onB.create(
+            MarketCode.reserve(exchange.contracts(), etherOfA, ETHER, FEE_IN_MILLIONTHS, funder));
     onB.call(gold, TokenContract.transfer(goldReserve, STOCK), CALL_GAS);
     onB.call(etherOfA, TokenContract.transfer(etherReserve, STOCK), CALL_GAS);
   }

@@ -297,7 +297,8 @@ final class Trader {
                   BigInteger.valueOf(intent.minimum()),
                   terms.address(),
                   BigInteger.ZERO);
-          return Permits.order(key, home.chain(), terms.orders(), permit, order).withQuote(quote);
+          return Permits.order(key, home.chain(), exchange.contracts().orders(), permit, order)
+              .withQuote(quote);
         },
         books::relayed);
   }
