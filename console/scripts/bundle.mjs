@@ -49,8 +49,9 @@ const foreignErrors = [
 const abi = [
   ...foreignErrors,
   ...abisIn(UNISWAP, 'IMulticall3.sol/IMulticall3.default'),
-  ...abisIn(OURS, 'Reserve', 'RemoteAccount'),
-  ...abisIn(OURS, 'PingPong', 'Relay', 'CrosschainToken', 'TokenBridge', 'Orders', 'Erc7786Adapter', 'CallRouter', 'Mailbox'),
+  // The newest version of a contract has the whole ABI of the older ones.
+  ...abisIn(OURS, 'ReserveV2', 'RemoteAccountV2', 'OrderExecutor', 'PingPong', 'Relay', 'CrosschainTokenV2'),
+  ...abisIn(OURS, 'TokenBridgeV2', 'OrdersV2', 'Erc7786Adapter', 'CallRouter', 'Mailbox'),
 ];
 const kept = ['type', 'name', 'inputs', 'indexed', 'components'];
 writeFileSync(`${LIB}/contracts.js`, `export const abi = ${JSON.stringify(abi, kept)};\n`);

@@ -8,7 +8,7 @@ import { keccak256 } from 'ox/Hash';
 import { fromHex as rlp } from 'ox/Rlp';
 import { wordOf } from '../../main/resources/page/js/explorer/abi.js';
 import { ERRORS, explainReason, explainRevert, isBareRevert, servedCalls, WORDS } from '../../main/resources/page/js/explorer/errors.js';
-import { find, MOST_ROLLUPS } from '../../main/resources/page/js/explorer/find.js';
+import { find, findOpenedOrders, MOST_ORDERS, MOST_ROLLUPS } from '../../main/resources/page/js/explorer/find.js';
 import { headlineOf } from '../../main/resources/page/js/explorer/headline.js';
 import { messagesOf } from '../../main/resources/page/js/explorer/messages.js';
 import { ownExplorerUrl, pathOf, routeOf, sliceOf, termOf } from '../../main/resources/page/js/explorer/paths.js';
@@ -49,6 +49,10 @@ test('a revert is put into plain words', () => {
   assert.equal(words(revert('MintLimitExceeded(uint256,int256,uint256)', 77777, -5, 500)),
     'Transfers from rollup 77777 would mint -5 in total, but the token’s limit is 500.');
   assert.equal(words(`0xe450d38c${word(USER)}${word(1)}${word(2)}`), 'The account 0xcccccc…cccc has 1 of the token, but needs 2.');
+  assert.equal(words(revert('RefundTooEarly(uint32)', 1_800_000_000)),
+    'The order can be refunded only after its deadline, 2027-01-15 08:00:00 UTC.');
+  assert.match(words(revert('OrderExists(bytes32)', HASH)), /^The order 0xababab…abab has been opened/);
+  assert.match(words(revert('LimitNotChosen(uint256,address)', 77777, ETHER)), /limit for ether with rollup 77777,/);
   assert.match(words('0xdeadbeef00'), /the error 0xdeadbeef\./);
   assert.match(words('0x'), /without a reason/);
   const reason = { summary: 'Chain 2 voted against it.', chains: [2] };
@@ -57,7 +61,8 @@ test('a revert is put into plain words', () => {
 });
 
 test('every error of the contracts that apps use has words', () => {
-  const errors = ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'TokenBridge', 'CrosschainToken', 'Reserve', 'RemoteAccount']
+  const versioned = ['Orders', 'TokenBridge', 'WrappedToken', 'CrosschainToken', 'Reserve', 'RemoteAccount'];
+  const errors = ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'OrderExecutor', ...versioned.flatMap((name) => [name, `${name}V2`])]
     .flatMap(abiOf).filter((entry) => entry.type === 'error');
   assert.ok(errors.length > 50);
   for (const error of errors) {
@@ -106,7 +111,10 @@ test('calls and logs have names only if they fit their declarations', () => {
   assert.deepEqual([wordOf('0x50494e47'), wordOf('0x500a')], ['PING', null]);
 });
 
-const LEGS = [1, 2, 3].map((chainId) => ({ chainId, contracts: { mailbox: MAILBOX, router: ROUTER, orders: ORDERS, bridge: BRIDGE } }));
+// The tests use the older version, which is not the one in `orders` and `bridge`, unless they say otherwise.
+const NEWEST = { orders: address('05'), bridge: address('06') };
+const CONTRACTS = { mailbox: MAILBOX, router: ROUTER, ...NEWEST, versions: [{ orders: ORDERS, bridge: BRIDGE }, NEWEST] };
+const LEGS = [1, 2, 3].map((chainId) => ({ chainId, contracts: CONTRACTS }));
 let keys = 0;
 
 /** Returns the two logs of a message. */
@@ -183,24 +191,26 @@ function listed(target, ...data) {
 
 /** Makes the report and the legs of an order that swaps through the bridge. */
 function order({
-  bridge = BRIDGE, orders = ORDERS, more = [], during = [], later = [],
+  bridge = BRIDGE, orders = ORDERS, version = { orders: ORDERS, bridge: BRIDGE }, escrow, more = [], during = [], later = [],
   input = ['00', GOLD, word(1000)], output = ['01', SILVER], target = [POOL, '414bf389'], calls = listed(...target), brought = [19_920, 50],
 }) {
   const there = message(1, 2, ROUTER, 0, packed(
     '00', bridge, bridge, revert('receiveCall()'), word(1).slice(48), ...input, EXECUTOR, ...output, calls));
   const back = message(2, 1, ROUTER, 1, packed('01', there.hash, ...brought.map(word)));
   const received = (emitter, to) => event(emitter, 'TokensReceived(uint256,address,address,uint256)', [2, APP, to], word(19_920));
-  const executed = event(orders, 'OrderExecuted(address,uint256,address,bytes)', [USER, 0, BRIDGE], word(32) + word(0));
-  const logs = [[there.write, back.read, received(APP, APP), received(BRIDGE, USER), ...more, executed], [there.read, ...during, back.write, ...later]];
-  const execute = abiOf('Orders').find(({ name }) => name === 'execute');
+  const executed = event(orders, 'OrderExecuted(address,uint256,address,bytes)', [USER, 0, version.bridge], word(32) + word(0));
+  const logs = [[there.write, back.read, received(APP, APP), received(version.bridge, USER), ...more, executed], [there.read, ...during, back.write, ...later]];
+  const execute = abiOf('OrdersV2').find(({ name }) => name === (escrow ? 'fill' : 'execute'));
   const selector = revert(signatureOf(execute));
-  const terms = encode(parameters(execute.inputs), [USER, [[GOLD, 1025n], 0n, 0n], [BRIDGE, '0x', USER, 1n, GOLD, 0n, RELAYER, 25n, false], '0x', '0x']);
+  const fields = [version.bridge, '0x', USER, 1n, GOLD, 0n, RELAYER, escrow?.fee ?? 25n, false];
+  const terms = encode(parameters(execute.inputs),
+    escrow ? [USER, [escrow.token, escrow.amount, 0n, 0, 0n, fields]] : [USER, [[GOLD, 1025n], 0n, 0n], fields, '0x', '0x']);
   const report = {
     signers: [RELAYER],
     results: logs.map((each, index) => ({ chainId: index + 1, transactions: [{ logs: each }] })),
     transactions: [{ chainId: 1, rawTransactions: [`0x02${packed(rlp([...Array(7).fill('0x'), selector + packed(terms)]))}`] }],
   };
-  const legs = [{ to: ORDERS, selector }, { to: ROUTER, selector: revert('serve(uint256[])') }]
+  const legs = [{ to: version.orders, selector }, { to: ROUTER, selector: revert('serve(uint256[])') }]
     .map((each, index) => ({ ...LEGS[index], calls: [{ ...each, index: 0, hash: `0x0${index}`, from: RELAYER }] }));
   return [report, legs];
 }
@@ -234,6 +244,38 @@ test('a swap says who sent what, what came back, and the fee', async () => {
 });
 
 const MILLI = 10n ** 15n;
+
+const ON_NEWEST = {
+  ...NEWEST,
+  version: NEWEST,
+  responses: { ...RESPONSES, [`1 ${NEWEST.orders} ${revert('executorOf(address)', USER)}`]: `0x${word(EXECUTOR)}` },
+};
+
+test('every version of the contracts is told alike, also if the queue names only one', async () => {
+  assert.deepEqual(await swap(ON_NEWEST), await swap());
+  assert.equal(headline(ON_NEWEST), headline({}));
+  const [report, legs] = order(ON_NEWEST);
+  const ofOneVersion = legs.map((leg) => ({ ...leg, contracts: { ...CONTRACTS, versions: undefined } }));
+  assert.equal(inWords(headlineOf(report, ofOneVersion, NAMES)), headline({}));
+  const minimum = message(1, 2, NEWEST.orders, 0, word(USER) + word(POOL) + word(80));
+  assert.deepEqual(outline(arrows([minimum.write, message(1, 2, NEWEST.orders, 1, '').write], [])), ['1>2 minimum']);
+});
+
+test('an on-chain order is told like a signed one, with its escrow in ether or tokens', async () => {
+  const inGold = { ...ON_NEWEST, escrow: { token: GOLD, amount: 1025n, fee: 25n } };
+  assert.deepEqual(await swap(inGold), ['cc had opened an order on rollup 1, with 10.25 GOLD in escrow.', ...await swap()]);
+  assert.equal(headline(inGold), headline({}));
+  const inEther = {
+    ...ON_NEWEST, escrow: { token: ETHER, amount: 501n * MILLI, fee: MILLI }, input: ['00', ETHER, word(500n * MILLI)], brought: [19_920, 0],
+  };
+  assert.deepEqual((await swap(inEther)).slice(0, 4), [
+    'cc had opened an order on rollup 1, with 0.501 ETH in escrow.',
+    'cc sent 0.5 ETH from rollup 1 to bb on rollup 2, and called exactInputSingle on it. It arrived as ETH.1.',
+    '19.92 SILVER.2 came back to cc on rollup 1.',
+    'The fee was 0.001 ETH.',
+  ]);
+});
+
 const exchanged = (reserve, token, taken, paid) =>
   event(reserve, 'Exchanged(address,address,uint256,uint256)', [token, USER], word(taken) + word(paid));
 const EXCHANGE = revert('exchange(address,uint256,uint256,address)');
@@ -413,6 +455,31 @@ test('a search prefers a commit, the relayer and the rollup to a stranger’s fa
   assert.deepEqual(await search({ relayer: false }), ['/xt/0x01']);
   assert.deepEqual(await search({ status: 503 }), ['/xt/0x01', 'Relayer: it is away']);
   assert.deepEqual(await search({ status: 503, items: [{ ...failed, xtId: HASH }] }), [`/xt/${HASH}`]);
+});
+
+test('an order’s ID leads to its xT once it is filled, and else to its opening transaction', async (t) => {
+  const search = async (status) => {
+    t.mock.restoreAll();
+    t.mock.method(globalThis, 'fetch', async (url) => {
+      if (url === `/api/v1/orders/${HASH}`) return Response.json({ chainId: 2, transactionHash: '0x0a', xtId: '0x0b', status });
+      return url.startsWith('/api/v1/xts') ? Response.json({ items: [] }) : Response.json({}, { status: 404 });
+    });
+    return (await find(termOf(HASH), { relayer: true, services: [] })).hits.map((hit) => hit.path);
+  };
+  assert.deepEqual([await search('FILLED'), await search('OPEN'), await search('REFUNDED')], [['/xt/0x0b'], ['/tx/2/0x0a'], ['/tx/2/0x0a']]);
+});
+
+test('a transaction has only the orders that it has opened itself, and few are looked up', async (t) => {
+  const fetch = t.mock.method(globalThis, 'fetch', async (url) => {
+    const id = Number(url.split('/').at(-1));
+    const report = { id, chainId: id === 2 ? 2 : 1, transactionHash: id === 1 ? '0x0a' : HASH };
+    return Response.json(report, { status: id <= 3 ? 200 : 404 });
+  });
+  const open = signatureOf(abiOf('OrdersV2').find(({ name }) => name === 'Open'));
+  const logs = Array.from({ length: 100 }, (_, index) => event(NEWEST.orders, open, [Math.max(1, index), USER], word(32)));
+  const orders = await findOpenedOrders({ relayer: true }, '1', HASH, [null, {}, ...logs]);
+  assert.deepEqual(orders.map(({ id }) => id), [3]);
+  assert.equal(fetch.mock.callCount(), MOST_ORDERS);
 });
 
 test('the page follows an aborted xT while it can be sent again, and no final one', () => {

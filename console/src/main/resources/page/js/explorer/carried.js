@@ -4,6 +4,7 @@
 import { decode, selectorIn, valuesOf } from './abi.js';
 import { argumentsOf, decodeLog, functionName, selectorOf } from './signatures.js';
 import { ETHER, heldOn } from './tokens.js';
+import { isVersionOf } from './versions.js';
 
 const RECEIVE_MESSAGE = selectorOf('receiveMessage(bytes32,bytes,bytes)');
 const TRANSFER = [{ name: 'from', type: 'bytes' }, { name: 'to', type: 'bytes' }, { name: 'amount', type: 'uint256' }];
@@ -18,7 +19,7 @@ const eventsOf = (logs, contract, name) => logs.filter((log) => log.address === 
 /** Unwraps a bridge or adapter call to its real sender and receiver. Sets `sent` and `carrier` if it moves tokens. */
 export function openCall(call, contracts) {
   const isBetween = (contract) => call.sender === contract && call.receiver === contract;
-  if (isBetween(contracts.bridge)) return ofBridge(call, contracts);
+  if (isVersionOf('bridge', call.sender, contracts) && isBetween(call.sender)) return ofBridge(call, contracts);
   return isBetween(contracts.adapter) && functionName(call.selector) === 'deliver' ? ofAdapter(call) : call;
 }
 

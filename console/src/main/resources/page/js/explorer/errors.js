@@ -32,6 +32,14 @@ export const WORDS = {
   FeeAboveAmount: 'The fee of {fee} exceeds the {amount} from which it is paid.',
   TokenRefused: 'The token {token} rejected a transfer or an approval.',
   NotAPermit: 'The order’s approval is not the user’s permit for Permit2.',
+  NoSignedEther: 'A signed order cannot spend ether. Open the order with a transaction instead.',
+  OrderExists: 'The order {orderId} has been opened before. Choose another nonce.',
+  OrderNotOpen: 'The order {orderId} was never opened, or has been filled or refunded.',
+  InvalidFillDeadline: 'An order’s deadline must be within the next seven days, but it is {fillDeadline}.',
+  FillDeadlinePassed: 'The order’s deadline, {fillDeadline}, has passed, so it can only be refunded.',
+  RefundTooEarly: 'The order can be refunded only after its deadline, {fillDeadline}.',
+  NotOrders: 'The caller {caller} is not Orders, which alone commands executors and escrows.',
+  NotTheBridgeCode: 'The code is not that of this version’s token bridge.',
   InvalidNonce: 'The signature’s nonce has already been used or cancelled.',
   InvalidSigner: 'The user has not signed this order.',
   InvalidSignature: 'The signature is not valid.',
@@ -68,15 +76,20 @@ export const WORDS = {
   MoreThanLocked: 'Rollup {chainId} requests {amount}, but only {locked} was sent to it.',
   WrongValue: 'The call’s value is {value} wei, but it must be {expected}.',
   ReceiverCannotSpend: 'Tokens for {receiver} would be lost.',
-  NotAToken: 'The address {token} is not a token that was issued on this rollup.',
-  TokenTookMore: 'The token {token} charges a fee on top of the amount, which the bridge and reserves do not support.',
+  NotAToken: 'The address {token} is not a token, or was not issued on this rollup.',
+  TokenTookMore: 'The token {token} charges a fee on top of the amount, which the bridge, reserves and escrows do not support.',
   NoWrapper: 'The token {token} has no wrapper here. Call the bridge’s “introduce” on rollup {home}.',
+  LimitNotChosen: 'This rollup’s admin has not chosen an hourly limit for {token} with rollup {chainId}, so it cannot cross.',
+  RebasingToken: 'The balances of {token} change without transfers, so it cannot be bridged.',
+  TokenShortfall: 'The bridge holds only {held} of the {locked} that it has locked of {token}, so it accepts no deposits.',
+  OlderWrapper: 'The token {token} is a wrapper of the older bridge {bridge}. Send it home through that bridge.',
   NotTheBridgeOf: 'The caller {caller} is not the bridge of rollup {chainId}.',
 
   // Errors of reserve contracts.
   TooLittleStock:
     'The reserve {reserve} has insufficient liquidity: it needs {needed} units of {token}, but has only {stock}.',
   NotInReserve: 'The reserve {reserve} does not exchange {token}.',
+  NotAWrapper: 'The token {token} is not a wrapper of this reserve’s version of the bridge.',
   NotTheFunder: 'The caller {caller} is not the reserve’s funder, so it cannot withdraw.',
   BadTerms: 'A reserve needs a funder, two different tokens, and a fee below 100%.',
   DecimalsDiffer: 'The wrapper has {ofWrapper} decimals, but the local token has {ofLocal}.',
@@ -196,7 +209,8 @@ export const explainReason = (reason) => (reason?.revertData
   : reasonText(reason));
 
 function inSentence({ name, type, value }) {
-  if (type === 'string' || isIdentifier(name)) return String(value);
+  if (type === 'string' || (isIdentifier(name) && typeof value === 'bigint')) return String(value);
+  if (name === 'fillDeadline') return new Date(Number(value) * 1000).toISOString().replace('T', ' ').replace('.000Z', ' UTC');
   if (name === 'token' && value === ETHER) return 'ether';
   return typeof value === 'bigint' ? count(value) : short(value);
 }

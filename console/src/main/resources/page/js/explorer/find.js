@@ -3,10 +3,14 @@
 import { fetchJson, callRollup } from '../http.js';
 import { count } from '../text.js';
 import { pathOf } from './paths.js';
+import { decodeLog } from './signatures.js';
 import { wasCommitted } from './view/xts.js';
 
 /** The maximum number of rollups searched for a transaction that belongs to no xT. */
 export const MOST_ROLLUPS = 32;
+
+/** The maximum number of a transaction's on-chain orders that the relayer is asked about. */
+export const MOST_ORDERS = 12;
 
 export const chainsOf = (network) => network.services.flatMap((service) => service.chainId ?? []);
 
@@ -40,9 +44,7 @@ export async function find(term, network, cursor) {
   // Anybody can wrap another user's transaction in a failing xT, so list such xTs only if there is no other hit.
   let found = hits.filter((hit) => !hit.isAttempt);
   if (found.length === 0 && term.kind === 'hash') {
-    const relayed =
-      findSponsoredTx(network, term.value).then((known) => (known ? [transactionHit(known.chainId, term.value)] : []));
-    found = await collect([['Relayer', relayed]]);
+    found = await collect([['Relayer', relayed(network, term.value)]]);
     if (found.length === 0 && hits.every((hit) => hit.hasEnded)) {
       const queried = chainsOf(network).slice(0, MOST_ROLLUPS);
       found = await collect(queried.map((chain) => [`Rollup ${chain}`, transactions(chain, term.value)]));
@@ -52,18 +54,38 @@ export async function find(term, network, cursor) {
 }
 
 /** Returns the relayer's report on a sponsored transaction; null if it is unknown or the network has no relayer. */
-export async function findSponsoredTx(network, hash) {
+export const findSponsoredTx = (network, hash) => askRelayer(network, `/api/v1/relayer/transactions/${hash}`);
+
+/** Returns the relayer's reports on the orders that a transaction has opened. Any contract can imitate their event. */
+export async function findOpenedOrders(network, chain, hash, logs) {
+  const ids = logs.filter((log) => Array.isArray(log?.topics) && decodeLog(log)?.name === 'Open').map(({ topics }) => topics[1]);
+  const orders = await Promise.all([...new Set(ids)].slice(0, MOST_ORDERS).map((id) => findOrder(network, id)));
+  return orders.filter((order) => order?.transactionHash === hash && String(order.chainId) === chain);
+}
+
+const findOrder = (network, orderId) => askRelayer(network, `/api/v1/orders/${orderId}`);
+
+async function askRelayer(network, path) {
   if (!network.relayer) return null;
-  return fetchJson(`/api/v1/relayer/transactions/${hash}`).catch((failure) => {
+  return fetchJson(path).catch((failure) => {
     if (failure.status !== 404) throw failure;
     return null;
   });
 }
 
+/** Finds a sponsored transaction, or an on-chain order: its xT once it is filled, and else its opening transaction. */
+async function relayed(network, hash) {
+  const sponsoredTx = await findSponsoredTx(network, hash);
+  if (sponsoredTx) return [transactionHit(sponsoredTx.chainId, hash)];
+  const order = await findOrder(network, hash);
+  if (!order) return [];
+  return [order.status === 'FILLED' && order.xtId ? xtHit(order.xtId) : transactionHit(order.chainId, order.transactionHash)];
+}
+
 async function xts(hash) {
   const page = await fetchJson(`/api/v1/xts?hash=${hash}`);
   return page.items.map((xt) => ({
-    title: 'Cross-rollup transaction', hash: xt.xtId, path: pathOf('xt', xt.xtId),
+    ...xtHit(xt.xtId),
     isAttempt: !wasCommitted(xt.status) && ![xt.xtId, xt.bindingHash].includes(hash), hasEnded: xt.final,
   }));
 }
@@ -78,4 +100,5 @@ async function transactions(chain, hash) {
   return found ? [transactionHit(chain, hash)] : [];
 }
 
+const xtHit = (xtId) => ({ title: 'Cross-rollup transaction', hash: xtId, path: pathOf('xt', xtId) });
 const transactionHit = (chain, hash) => ({ title: `Transaction on rollup ${chain}`, hash, path: pathOf('tx', chain, hash) });

@@ -59,7 +59,7 @@ function whoSent(step, steps, transactions) {
     return { subject: at(step.sender), actor: step.sender };
   }
   // Trust the order only in a direct call to Orders: another contract could mix anyone's order with its own calls.
-  const order = transaction.to === transaction.contracts.orders ? orders[0] : undefined;
+  const order = orders.find(({ contract }) => contract === transaction.to);
   const actor = order?.user ?? transaction.from;
   const isExecutor = order && order.app === step.carrier && steps.length === 1;
   return { subject: isExecutor || actor === step.sender ? at(actor) : say`For ${at(actor)}, ${at(step.sender)}`, actor };

@@ -4,6 +4,7 @@ import { hexOfNumber, keccak256, parseParameters } from '../../lib/ox.js';
 import { decode, selectorIn, valuesOf } from './abi.js';
 import { openCall, openReturn } from './carried.js';
 import { decodeLog } from './signatures.js';
+import { isVersionOf } from './versions.js';
 
 // Orders encodes this message itself, so its ABI does not declare it.
 const MINIMUM = parseParameters('address account, address token, uint256 atLeast');
@@ -13,6 +14,7 @@ const VIEW_REQUEST_HEAD = 2 + 2 * 48;
 const VIEW_LABEL = '0x76696577';
 
 const isBetween = (each, contract, label = '0x') => each.sender === contract && each.receiver === contract && each.label === label;
+const isOfOrders = (each, contracts) => isVersionOf('orders', each.sender, contracts) && isBetween(each, each.sender);
 const sessionOf = (message) => hexOfNumber(message.sessionId, { size: 32 });
 
 /**
@@ -26,7 +28,7 @@ export function messagesOf(results, legs) {
   const contracts = new Map(legs.map((leg) => [String(leg.chainId), leg.contracts]));
   const steps = results.map((leg) => stepsOf(leg, contracts));
   // Hide the empty message that only marks the end of an order's calls.
-  const endsOrder = (message) => isBetween(message, contracts.get(message.source)?.orders) && message.data === '0x';
+  const endsOrder = (message) => isOfOrders(message, contracts.get(message.source)) && message.data === '0x';
   const ordered = inOrder(steps).filter((message) => !endsOrder(message));
   // Index the router's Call messages by hash, which is how a Return message refers to its Call.
   const calls = new Map(ordered.filter(({ data }) => data.startsWith('0x00'))
@@ -92,7 +94,7 @@ function interpret(message, contracts, calls, viewRequests) {
     const callData = `0x${viewRequest.slice(VIEW_REQUEST_HEAD)}`;
     return { ...message, kind: 'view', sender: target, receiver: caller, selector: selectorIn(callData), callData };
   }
-  const minimum = isBetween(message, contracts?.orders) && decode(MINIMUM, data.slice(2));
+  const minimum = isOfOrders(message, contracts) && decode(MINIMUM, data.slice(2));
   if (minimum) return { ...message, kind: 'minimum', ...valuesOf(minimum) };
   return callOf(message) ?? { ...message, kind: 'message' };
 }

@@ -8,12 +8,14 @@ import { selectorIn, valuesOf } from './abi.js';
 import { messagesOf } from './messages.js';
 import { decodeLog, functionName, selectorOf } from './signatures.js';
 import { decodeResult, describe, ETHER, heldOn, isEther } from './tokens.js';
+import { isVersionOf, versionsOf } from './versions.js';
 
 /** The summary covers this many steps, orders and receipts, because each costs requests to a rollup. */
 export const MOST = 12;
 
-const EXECUTE = parseParameters('address, (address, uint256, uint256, uint256),'
-  + ' (address, bytes, address, uint256, address, uint256, address, uint256, bool)');
+const ORDER = '(address, bytes, address, uint256, address, uint256, address, uint256, bool)';
+const EXECUTE = parseParameters(`address, (address, uint256, uint256, uint256), ${ORDER}`);
+const FILL = parseParameters(`address, (address, uint256, uint256, uint32, uint96, ${ORDER})`);
 const EXECUTOR_OF = selectorOf('executorOf(address)');
 const ORIGIN_OF = selectorOf('originOf(address)');
 const COUNTERPART = selectorOf('counterpart(address)');
@@ -67,45 +69,52 @@ export function transactionsOf(report, legs) {
 }
 
 export function ordersIn({ logs, contracts, chain, hash, to, selector, raw }) {
-  const events = logs.filter((log) => log.address === contracts.orders).map(decodeLog);
-  const isDirect = to === contracts.orders && functionName(selector) === 'execute';
-  return events.filter((event) => event?.name === 'OrderExecuted')
-    .map((event) => ({ ...valuesOf(event.fields), chain, hash, contracts, terms: isDirect ? termsIn(raw) : null }));
+  return logs.filter((log) => isVersionOf('orders', log.address, contracts)).flatMap((log) => {
+    const event = decodeLog(log);
+    if (event?.name !== 'OrderExecuted') return [];
+    const terms = to === log.address ? termsIn(raw, functionName(selector)) : null;
+    return [{ ...valuesOf(event.fields), chain, hash, contracts, contract: log.address, terms }];
+  });
 }
 
-/** No event has an order's fee, so it comes from the transaction's input. */
-function termsIn(raw) {
+/** No event of the xT has an order's fee or its `escrow`, so they come from the transaction's input. */
+function termsIn(raw, name) {
+  if (name !== 'execute' && name !== 'fill') return null;
   try {
     const input = decodeRlp(`0x${raw.slice(4)}`)[raw.startsWith('0x01') ? 6 : 7];
-    const [, [token], order] = decodeParameters(EXECUTE, `0x${input.slice(10)}`);
-    const [, data, , , receiveToken, , , fee, feeFromProceeds] = order;
-    return { token: (feeFromProceeds ? receiveToken : token).toLowerCase(), selector: selectorIn(data), fee };
+    const [, [token, amount, , , , opened], signed] = decodeParameters(name === 'fill' ? FILL : EXECUTE, `0x${input.slice(10)}`);
+    const [, data, , , receiveToken, , , fee, feeFromProceeds] = opened ?? signed;
+    const escrow = opened && { amount, token: token.toLowerCase() };
+    return { token: (feeFromProceeds ? receiveToken : token).toLowerCase(), selector: selectorIn(data), fee, escrow };
   } catch {
     return null;
   }
 }
 
-/** Fetches an order's executor (the contract that acts for the user) and its fee token. */
+/** Fetches an order's executor (the contract that acts for the user), and the tokens of its fee and its escrow. */
 async function lookUp(order, call) {
-  const { chain, contracts, user, terms } = order;
-  const [executor, token] = await Promise.all([
-    call(chain, contracts.orders, withArgument(EXECUTOR_OF, user)),
+  const { chain, contracts, contract, user, terms } = order;
+  const [executor, token, input] = await Promise.all([
+    call(chain, contract, withArgument(EXECUTOR_OF, user)),
     terms && tokenAt(terms.token, chain, contracts, call),
+    terms?.escrow && tokenAt(terms.escrow.token, chain, contracts, call),
   ]);
-  return { ...order, executor: decodeResult(executor, 'address')[0], token };
+  return { ...order, executor: decodeResult(executor, 'address')[0], token, escrow: input && { amount: terms.escrow.amount, token: input } };
 }
 
-/** Resolves a token address, asking the rollup's bridge whether it is a wrapped token. */
+/** Resolves a token address, asking the rollup's bridges whether it is a wrapped token. */
 async function tokenAt(local, chain, contracts, call) {
-  const origin = local === ETHER ? null : await call(chain, contracts?.bridge, withArgument(ORIGIN_OF, local));
-  const [home, address] = decodeResult(origin, 'uint64', 'address');
-  return heldOn(chain, home && String(home) !== chain ? { home: String(home), address, chain } : { home: chain, address: local, chain });
+  const bridges = local === ETHER ? [] : versionsOf(contracts).map(({ bridge }) => bridge);
+  const origins = await Promise.all(bridges.map((bridge) => call(chain, bridge, withArgument(ORIGIN_OF, local))));
+  const [home, address] = origins.map((origin) => decodeResult(origin, 'uint64', 'address'))
+    .find(([each]) => each && String(each) !== chain) ?? [];
+  return heldOn(chain, home ? { home: String(home), address, chain } : { home: chain, address: local, chain });
 }
 
 /** Returns whether a transaction only relays calls or views between rollups. */
 export const onlyCarries = ({ to, selector }, contracts = {}) =>
   ['serve', 'readViewResults', 'runViews'].includes(functionName(selector)) &&
-    [contracts.router, contracts.orders].includes(to);
+    (to === contracts.router || isVersionOf('orders', to, contracts));
 
 /** Finds the xT's sponsored transaction, whose sender is not among the xT's signers. */
 export const sponsoredTxOf = ({ signers }, transactions) => transactions.find(({ from }) => !signers.includes(from));
@@ -117,8 +126,10 @@ function ofTransaction(transaction, orders, messages) {
   const carries = (contract) => messages.some((each) => each.kind === 'call' && each.source === chain && each.carrier === contract);
   const own = orders.filter((order) => order.hash === hash);
   if (own.length > 0) {
-    return own.filter(({ app }) => !carries(app)).map(({ user, app, terms }) =>
-      say`${at(user)} called ${terms ? say`${{ selector: terms.selector }} on ` : ''}${at(app)} on rollup ${chain}.`);
+    return own.flatMap(({ user, app, terms, escrow }) => [
+      escrow && say`${at(user)} had opened an order on rollup ${chain}, with ${escrow} in escrow.`,
+      !carries(app) && say`${at(user)} called ${terms ? say`${{ selector: terms.selector }} on ` : ''}${at(app)} on rollup ${chain}.`,
+    ]).filter(Boolean);
   }
   if (!to) return [say`${at(from)} created a contract on rollup ${chain}.`];
   if (onlyCarries(transaction, contracts) || carries(to)) return [];

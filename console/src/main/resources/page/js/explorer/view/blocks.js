@@ -5,7 +5,7 @@ import { fetchJson, callRollup } from '../../http.js';
 import { el } from '../../dom.js';
 import { count } from '../../text.js';
 import { explainRevert } from '../errors.js';
-import { findSponsoredTx } from '../find.js';
+import { findOpenedOrders, findSponsoredTx } from '../find.js';
 import { pathOf, queryOf } from '../paths.js';
 import { argumentsOf, functionName } from '../signatures.js';
 import {
@@ -80,7 +80,7 @@ export async function transaction({ network, query }, chain, hash) {
   const committed = xts.filter((xt) => wasCommitted(xt.status));
   const relayed = committed.length > 0 ? null : await findSponsoredTx(network, hash).then(
     (known) => (String(known?.chainId) === chain ? relayerPanel(known) : null),
-    (failure) => notice(`The relayer may know more, but the request failed: ${failure.message}`));
+    relayerFailed);
   if (!sent) {
     return show(title(relayed ? 'Transaction' : 'Not found', hash), relayed, notice(`Rollup ${chain} does not know this transaction.`));
   }
@@ -89,9 +89,11 @@ export async function transaction({ network, query }, chain, hash) {
   const input = String(sent.input);
   const links = (all) => spaced(all.map((xt) => xtLink(xt.xtId)));
   const logs = Array.isArray(receipt?.logs) ? receipt.logs : [];
+  const orders = await findOpenedOrders(network, chain, hash, logs).then((all) => all.map(orderPanel), relayerFailed);
   show(
     title('Transaction', hash, receipt ? result : badge('Pending', 'wait'), ownExplorer(network, chain, 'tx', hash)),
     relayed,
+    orders,
     panel('overview', null,
       facts([
         committed.length > 0 ? ['Part of the xT', links(committed)] : ['Tried in the xT', xts.length > 0 && links(xts)],
@@ -108,6 +110,31 @@ export async function transaction({ network, query }, chain, hash) {
       ]),
       hint('This data comes from the rollup’s own node.')),
     logs.length > 0 ? panel('logs', 'Logs', paged(query, 'logs', logs, logList)) : null);
+}
+
+const relayerFailed = (failure) => notice(`The relayer may know more, but the request failed: ${failure.message}`);
+
+const ORDER_STATES = {
+  OPEN: 'This transaction has opened an order, which waits to be filled or refunded.',
+  FILLED: 'This transaction has opened an order, and an xT has filled it.',
+  REFUNDED: 'This transaction has opened an order, which was refunded because it was not filled by its deadline.',
+};
+
+/** Shows the relayer's report on an on-chain order. */
+function orderPanel({ orderId, user, fillDeadline, status, xtId, reason, revertData }, index) {
+  const isFilled = status === 'FILLED';
+  const revert = revertData && !isFilled ? explainRevert(revertData) : null;
+  return panel(`order-${index}`, null,
+    el('p', { class: 'sentence' }, ORDER_STATES[status] ?? status),
+    facts([
+      [isFilled ? 'Filled by the xT' : 'The relayer’s last xT', xtId && xtLink(xtId)],
+      ['Order', mono(orderId)],
+      ['User', addressLink(user)],
+      ['Deadline', time(new Date(Number(fillDeadline) * 1000).toISOString())],
+      ['Last problem', !isFilled && reason],
+      ['Error', revert?.words],
+      ...pairsOf(revert?.fields ?? []),
+    ]));
 }
 
 /** Shows the relayer's report. If its xT fails, a sponsored transaction runs alone and its receipt hides the cause. */

@@ -5,6 +5,7 @@ import { count, short } from '../../text.js';
 import { isIdentifier, wordOf } from '../abi.js';
 import { ownExplorerUrl, pathOf, queryOf, sliceOf } from '../paths.js';
 import { decodeLog, functionName } from '../signatures.js';
+import { isVersionOf } from '../versions.js';
 
 export const PAGE_SIZE = 25;
 const MOST_DIGITS = 8192;
@@ -58,7 +59,7 @@ const CONTRACT_NAMES = {
 
 /** Links to an address. The network's own contracts show their names. */
 export function addressLink(address, contracts = {}) {
-  const role = Object.keys(CONTRACT_NAMES).find((each) => contracts[each] === address);
+  const role = Object.keys(CONTRACT_NAMES).find((each) => contracts[each] === address || isVersionOf(each, address, contracts));
   const path = pathOf('address', address);
   return role ? el('a', { href: path, title: address }, CONTRACT_NAMES[role]) : hashLink(path, address);
 }

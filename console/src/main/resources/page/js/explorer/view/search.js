@@ -11,7 +11,7 @@ export async function search({ network, query }) {
   const term = termOf(typed);
   if (!term) {
     return show(title('Search'), notice('Enter an address, a full hash, or the number of a block or a superblock. '
-      + 'A hash may be that of an xT, its binding, a transaction, a block or a superblock.'));
+      + 'A hash may be that of an xT, its binding, an on-chain order, a transaction, a block or a superblock.'));
   }
   if (term.kind === 'address') return location.replace(pathOf('address', term.value));
   const { hits, failures, next } = await find(term, network, query.get('cursor'));
