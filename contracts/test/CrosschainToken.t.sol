@@ -6,12 +6,13 @@ import {ERC7786Recipient} from "@openzeppelin/contracts/crosschain/ERC7786Recipi
 import {InteroperableAddress} from "@openzeppelin/contracts/utils/draft-InteroperableAddress.sol";
 import {CrosschainToken} from "../src/bridge/CrosschainToken.sol";
 import {Erc7786Adapter} from "../src/calls/Erc7786Adapter.sol";
+import {deployToken} from "./Apps.sol";
 import {CHAIN_A, CHAIN_B} from "./Coordinator.sol";
-import {TwoRollups} from "./TwoRollups.sol";
+import {SignedOrders} from "./SignedOrders.sol";
 import {vm} from "./Vm.sol";
 
 /// forge-config: default.isolate = true
-contract CrosschainTokenTest is TwoRollups {
+contract CrosschainTokenTest is SignedOrders {
     address private constant ALICE = address(0xa11ce);
     uint256 private constant SUPPLY = 1_000;
     uint256 private constant LIMIT = 300;
@@ -21,10 +22,10 @@ contract CrosschainTokenTest is TwoRollups {
     CrosschainToken private onB;
 
     function setUp() external {
-        _deployRouter();
+        _deployOrders();
         adapter = new Erc7786Adapter(router);
-        onA = new CrosschainToken("Token", "T", address(adapter), address(this), SUPPLY);
-        onB = new CrosschainToken("Token", "T", address(adapter), address(this), 0);
+        onA = deployToken(address(adapter), address(this), SUPPLY, orders);
+        onB = deployToken(address(adapter), address(this), 0, orders);
         onA.setPeer(CHAIN_B, address(onB), 0, SUPPLY);
         onB.setPeer(CHAIN_A, address(onA), LIMIT, SUPPLY);
         onA.transfer(ALICE, SUPPLY);
@@ -47,7 +48,7 @@ contract CrosschainTokenTest is TwoRollups {
 
     function test_aHostilePeerGetsNoMoreThanWasSentToIt() external {
         _commit(_send(onA, CHAIN_B, 100), _serve(CHAIN_A, 1));
-        CrosschainToken inflated = new CrosschainToken("Token", "T", address(adapter), ALICE, 1e30);
+        CrosschainToken inflated = deployToken(address(adapter), ALICE, 1e30, orders);
         vm.prank(ALICE);
         inflated.setPeer(CHAIN_A, address(onA), 0, SUPPLY);
         onA.setPeer(CHAIN_B, address(inflated), 0, SUPPLY);
@@ -152,6 +153,15 @@ contract CrosschainTokenTest is TwoRollups {
         vm.expectPartialRevert(Ownable.OwnableUnauthorizedAccount.selector);
         vm.prank(ALICE);
         onA.setPeer(5, ALICE, 1, SUPPLY);
+    }
+
+    function test_noTransferGoesToAnAddressThatCannotSpend() external {
+        address[4] memory lost = [address(bridge), address(orders), address(router), address(1)];
+        for (uint256 i = 0; i < lost.length; i++) {
+            Leg memory leg = _send(onA, CHAIN_B, 1);
+            leg.data = abi.encodeCall(onA.crosschainTransfer, (InteroperableAddress.formatEvmV1(CHAIN_B, lost[i]), 1));
+            _abortOnB(leg, _serve(CHAIN_A, 1), abi.encodeWithSignature("ReceiverCannotSpend(address)", lost[i]));
+        }
     }
 
     /// @dev Checks that B refuses one token more from A, and then mints the amount.

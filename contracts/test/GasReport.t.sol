@@ -4,9 +4,8 @@ pragma solidity ^0.8.37;
 import {ERC20, IERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {IPermit2} from "../src/orders/IPermit2.sol";
 import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
-import {Orders} from "../src/orders/Orders.sol";
-import {Reserve} from "../src/bridge/Reserve.sol";
-import {TokenBridge} from "../src/bridge/TokenBridge.sol";
+import {IOrders} from "../src/orders/IOrders.sol";
+import {ReserveV2} from "../src/bridge/ReserveV2.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, Mailbox} from "./Coordinator.sol";
 import {ALL, oneCall, SignedOrders} from "./SignedOrders.sol";
 import {lastGas, vm} from "./Vm.sol";
@@ -41,12 +40,10 @@ contract GasReportTest is SignedOrders {
     PlainToken private gold = new PlainToken(user);
     PlainToken private silver = new PlainToken(address(exchange));
     PlainToken private copper = new PlainToken(address(this));
-    Reserve[2] private reserves;
-    TokenBridge private bridge;
+    ReserveV2[2] private reserves;
 
     function setUp() external {
         _deployOrders();
-        bridge = new TokenBridge(orders, ADAPTER);
         vm.prank(user);
         gold.approve(address(bridge), type(uint256).max);
         vm.prank(user);
@@ -56,7 +53,7 @@ contract GasReportTest is SignedOrders {
         _commit(_order(0), _serve(CHAIN_A, 1));
         _commit(_emptyCall(), _serve(CHAIN_A, 1));
         address wrapper = bridge.wrapperOf(CHAIN_A, address(gold));
-        reserves = [new Reserve(wrapper, address(copper), 0, user), new Reserve(wrapper, address(silver), 0, user)];
+        reserves = [_reserve(wrapper, copper), _reserve(wrapper, silver)];
         copper.transfer(address(reserves[0]), 1e24);
         bytes memory stock = abi.encodeCall(bridge.send, (CHAIN_B, address(gold), 1e20, address(reserves[1])));
         _commit(Leg(user, address(bridge), stock), _serve(CHAIN_A, 1));
@@ -114,8 +111,12 @@ contract GasReportTest is SignedOrders {
         return _request(calls, CHAIN_A, address(gold));
     }
 
-    function _exchangeAt(Reserve reserve, address token, address to) private pure returns (ITokenBridge.Call memory) {
-        return ITokenBridge.Call(address(reserve), token, ALL, 36, abi.encodeCall(reserve.exchange, (token, 0, 0, to)));
+    function _reserve(address wrapper, PlainToken local) private returns (ReserveV2) {
+        return ReserveV2(payable(vm.deployCode("ReserveV2", abi.encode(wrapper, local, 0, user))));
+    }
+
+    function _exchangeAt(ReserveV2 pair, address token, address to) private pure returns (ITokenBridge.Call memory) {
+        return ITokenBridge.Call(address(pair), token, ALL, 36, abi.encodeCall(pair.exchange, (token, 0, 0, to)));
     }
 
     function _request(ITokenBridge.Call[] memory calls, uint256 home, address token) private view returns (Leg memory) {
@@ -128,7 +129,7 @@ contract GasReportTest is SignedOrders {
         Signed memory it;
         it.user = user;
         it.permit = IPermit2.PermitTransferFrom(IPermit2.TokenPermissions(address(gold), 1e18), nonce, 1e9);
-        it.order = Orders.Order(address(bridge), _swap().data, user, CHAIN_A, address(0), 0, RELAYER, 0, false);
+        it.order = IOrders.Order(address(bridge), _swap().data, user, CHAIN_A, address(0), 0, RELAYER, 0, false);
         return _execute(_sign(it, KEY));
     }
 }

@@ -5,9 +5,8 @@ import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {ERC20, ERC4626} from "@openzeppelin/contracts/token/ERC20/extensions/ERC4626.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
-import {TokenBridge} from "../src/bridge/TokenBridge.sol";
 import {IPermit2} from "../src/orders/IPermit2.sol";
-import {Orders} from "../src/orders/Orders.sol";
+import {IOrders} from "../src/orders/IOrders.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, Mailbox} from "./Coordinator.sol";
 import {OddToken} from "./Orders.t.sol";
 import {oneCall, SignedOrders} from "./SignedOrders.sol";
@@ -39,12 +38,10 @@ contract OneAccountTest is SignedOrders {
     address private alice = vm.addr(KEY);
     OddToken private gold = new OddToken();
     LaxContract private lax = new LaxContract();
-    TokenBridge private bridge;
     Vault private vault;
 
     function setUp() external {
         _deployOrders();
-        bridge = new TokenBridge(orders, ADAPTER);
         vault = new Vault(IERC20(bridge.wrapperOf(CHAIN_A, address(gold))));
         gold.mint(alice, 105);
         vm.prank(alice);
@@ -65,9 +62,9 @@ contract OneAccountTest is SignedOrders {
         gold.mint(executor, 50);
         Signed memory it = _order(alice, _withdrawal(alice, executor));
         (it.order.feeFromProceeds, it.order.fee, it.order.receiveAtLeast) = (true, 101, 1);
-        _refuses(_sign(it, KEY), abi.encodeWithSelector(Orders.FeeAboveAmount.selector, 101, 100));
+        _refuses(_sign(it, KEY), abi.encodeWithSelector(IOrders.FeeAboveAmount.selector, 101, 100));
         (it.order.fee, it.order.receiveAtLeast) = (7, 94);
-        _refuses(_sign(it, KEY), abi.encodeWithSelector(Orders.ReceivedTooLittle.selector, 93, 94));
+        _refuses(_sign(it, KEY), abi.encodeWithSelector(IOrders.ReceivedTooLittle.selector, 93, 94));
         it.order.receiveAtLeast = 93;
         _sign(it, KEY).order.feeFromProceeds = false;
         _refuses(it, abi.encodePacked(IPermit2.InvalidSigner.selector));
@@ -84,17 +81,17 @@ contract OneAccountTest is SignedOrders {
         Signed memory it = _order(alice, _withdrawal(alice, orders.executorOf(alice)));
         (it.order.feeFromProceeds, it.order.fee, it.order.receiveAtLeast) = (true, 7, 94);
 
-        _refuses(_sign(it, KEY), abi.encodeWithSelector(Orders.ReceivedTooLittle.selector, 93, 94));
+        _refuses(_sign(it, KEY), abi.encodeWithSelector(IOrders.ReceivedTooLittle.selector, 93, 94));
     }
 
     function test_ProceedsThatPayTheFeeAreNeitherSpentNorSentToTheBridge() external {
         Signed memory it = _order(alice, _withdrawal(alice, orders.executorOf(alice)));
         (it.order.feeFromProceeds, it.order.receiver) = (true, address(bridge));
-        _refuses(_sign(it, KEY), abi.encodeWithSelector(Orders.ReceiverCannotSpend.selector, bridge));
+        _refuses(_sign(it, KEY), abi.encodeWithSelector(ITokenBridge.ReceiverCannotSpend.selector, bridge));
 
         gold.mint(alice, 1);
         (it.order.receiver, it.permit.permitted.amount) = (alice, 1);
-        _refuses(_sign(it, KEY), abi.encodePacked(Orders.NoProceedsForFee.selector));
+        _refuses(_sign(it, KEY), abi.encodePacked(IOrders.NoProceedsForFee.selector));
     }
 
     function test_AnAppThatAnOrderCallsHasAnAccountOfItsOwn() external {
@@ -123,7 +120,7 @@ contract OneAccountTest is SignedOrders {
         bytes memory deposit = abi.encodeCall(lax.run, (address(bridge), _deposit(address(lax))));
         _commit(Leg(alice, address(lax), deposit), _serve(CHAIN_A, 1));
         Signed memory theft = _sign(_order(address(lax), _withdrawal(address(lax), vm.addr(THIEF))), THIEF);
-        _refuses(theft, abi.encodeWithSelector(Orders.NoAccountAccess.selector, lax));
+        _refuses(theft, abi.encodeWithSelector(IOrders.NoAccountAccess.selector, lax));
 
         lax.run(address(orders), abi.encodeCall(orders.setAccountAccess, (true)));
         _commit(_execute(theft), _serve(CHAIN_A, 1));
@@ -132,7 +129,7 @@ contract OneAccountTest is SignedOrders {
     function test_ADelegatedAccountNeedsItsKeyHoweverLaxItsDelegateIs() external {
         vm.etch(alice, abi.encodePacked(hex"ef0100", lax));
         Signed memory it = _order(alice, _withdrawal(alice, alice));
-        _refuses(_sign(it, THIEF), abi.encodeWithSelector(Orders.NoAccountAccess.selector, alice));
+        _refuses(_sign(it, THIEF), abi.encodeWithSelector(IOrders.NoAccountAccess.selector, alice));
 
         _commit(_execute(_sign(it, KEY)), _serve(CHAIN_A, 1));
     }
@@ -175,7 +172,7 @@ contract OneAccountTest is SignedOrders {
     function _order(address user, bytes memory data) private view returns (Signed memory it) {
         it.user = user;
         it.permit = IPermit2.PermitTransferFrom(IPermit2.TokenPermissions(address(gold), 0), 0, 1e18);
-        it.order = Orders.Order(address(bridge), data, user, CHAIN_A, address(gold), 0, RELAYER, 0, false);
+        it.order = IOrders.Order(address(bridge), data, user, CHAIN_A, address(gold), 0, RELAYER, 0, false);
     }
 
     function _refuses(Signed memory it, bytes memory reason) private {

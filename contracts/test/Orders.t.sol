@@ -10,8 +10,7 @@ import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {IPermit2} from "../src/orders/IPermit2.sol";
 import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
-import {Orders} from "../src/orders/Orders.sol";
-import {TokenBridge} from "../src/bridge/TokenBridge.sol";
+import {IOrders} from "../src/orders/IOrders.sol";
 import {CHAIN_A, CHAIN_B, CLOSED} from "./Coordinator.sol";
 import {oneCall, SignedOrders} from "./SignedOrders.sol";
 import {vm} from "./Vm.sol";
@@ -86,7 +85,7 @@ contract Doubler {
 contract Seller {
     constructor() payable {}
 
-    function stock(TokenBridge bridge) external {
+    function stock(ITokenBridge bridge) external {
         bridge.send{value: address(this).balance}(CHAIN_B, address(0), address(this).balance, address(this));
     }
 
@@ -168,7 +167,7 @@ contract OrdersTest is SignedOrders {
     }
 
     function test_theMinimumHoldsOnTheOtherRollupAndOnTheSame() external {
-        bytes memory reason = abi.encodeWithSelector(Orders.ReceivedTooLittle.selector, 160, 161);
+        bytes memory reason = abi.encodeWithSelector(IOrders.ReceivedTooLittle.selector, 160, 161);
         Signed memory it = _swap(alice);
         it.order.receiveAtLeast = 161;
         _abortOnB(_execute(_sign(it)), _check(1), reason);
@@ -181,7 +180,7 @@ contract OrdersTest is SignedOrders {
     function test_nobodyHoldsATokenThatDoesNotExistYet() external {
         Signed memory it = _swap(alice);
         (it.order.receiveToken, it.order.receiveAtLeast) = (address(0xdead), 1);
-        _abortOnB(_execute(_sign(it)), _check(1), abi.encodeWithSelector(Orders.ReceivedTooLittle.selector, 0, 1));
+        _abortOnB(_execute(_sign(it)), _check(1), abi.encodeWithSelector(IOrders.ReceivedTooLittle.selector, 0, 1));
     }
 
     function test_aRelayerCannotSkipTheCheck() external {
@@ -219,14 +218,14 @@ contract OrdersTest is SignedOrders {
         uint256[] memory callers = _times(CHAIN_A, 2);
         callers[1] = 99999;
         Leg memory check = Leg(RELAYER, address(orders), abi.encodeCall(orders.serve, (CHAIN_A, callers)));
-        bytes memory reason = abi.encodeWithSelector(Orders.NotTheOrigin.selector, CHAIN_A, 99999);
+        bytes memory reason = abi.encodeWithSelector(IOrders.NotTheOrigin.selector, CHAIN_A, 99999);
         _abortOnB(_execute(_sign(_swap(alice))), check, reason);
     }
 
     /// @dev The relayer's contract on B would serve the order's call itself, and then pay the user's own rewards.
     function test_aThirdRollupCannotServeTheOrdersCallsInsideItsOwn() external {
         Leg memory check = Leg(RELAYER, address(orders), abi.encodeCall(orders.serve, (CHAIN_A, _times(99999, 1))));
-        bytes memory reason = abi.encodeWithSelector(Orders.NotTheOrigin.selector, CHAIN_A, 99999);
+        bytes memory reason = abi.encodeWithSelector(IOrders.NotTheOrigin.selector, CHAIN_A, 99999);
         _abortOnB(_execute(_sign(_swap(alice))), check, reason);
     }
 
@@ -288,7 +287,7 @@ contract OrdersTest is SignedOrders {
     function test_theFeeIsAPartOfTheAmount() external {
         Signed memory it = _swap(alice);
         it.order.fee = 101;
-        _abortOnA(_execute(_sign(it)), _check(1), abi.encodeWithSelector(Orders.FeeAboveAmount.selector, 101, 100));
+        _abortOnA(_execute(_sign(it)), _check(1), abi.encodeWithSelector(IOrders.FeeAboveAmount.selector, 101, 100));
     }
 
     function test_anAppCannotTakeWhatAnEarlierOrderLeftWithTheExecutor() external {
@@ -306,7 +305,7 @@ contract OrdersTest is SignedOrders {
     function test_anAppThatTakesTheTokensAndCallsNobodyIsRefused() external {
         Signed memory it = _swap(alice);
         (it.order.app, it.order.data) = (address(tokenIn), abi.encodeCall(tokenIn.transfer, (address(app), 95)));
-        _abortOnB(_execute(_sign(it)), _check(0), abi.encodeWithSelector(Orders.ReceivedTooLittle.selector, 0, 160));
+        _abortOnB(_execute(_sign(it)), _check(0), abi.encodeWithSelector(IOrders.ReceivedTooLittle.selector, 0, 160));
     }
 
     function test_anOrderCannotSpendAStolenSignature() external {
@@ -375,13 +374,13 @@ contract OrdersTest is SignedOrders {
 
     function test_aTokenThatReturnsFalseIsRefused() external {
         tokenIn.refuse();
-        bytes memory reason = abi.encodeWithSelector(Orders.TokenRefused.selector, tokenIn);
+        bytes memory reason = abi.encodeWithSelector(IOrders.TokenRefused.selector, tokenIn);
         _abortOnA(_execute(_sign(_swap(alice))), _check(1), reason);
     }
 
     function test_theMinimumCountsWhatArrivesAfterATokensFee() external {
         tokenOut.behave(false, 1);
-        bytes memory reason = abi.encodeWithSelector(Orders.ReceivedTooLittle.selector, 159, 160);
+        bytes memory reason = abi.encodeWithSelector(IOrders.ReceivedTooLittle.selector, 159, 160);
         _abortOnB(_execute(_sign(_swap(alice))), _check(1), reason);
     }
 
@@ -410,7 +409,6 @@ contract OrdersTest is SignedOrders {
     }
 
     function test_theMinimumMayBeEtherThatTheBridgeBringsHome() external {
-        TokenBridge bridge = new TokenBridge(orders, ADAPTER);
         Seller seller = new Seller{value: 70}();
         _commit(Leg(alice, address(seller), abi.encodeCall(seller.stock, (bridge))), _serve(CHAIN_A, 2));
         bytes memory sale = abi.encodeCall(seller.pay, (IERC20(bridge.wrapperOf(CHAIN_A, address(0)))));
@@ -420,7 +418,7 @@ contract OrdersTest is SignedOrders {
         Signed memory it = _swap(alice);
         (it.order.app, it.order.data) = (address(bridge), abi.encodeCall(bridge.sendAndCall, (call)));
         (it.order.receiveChainId, it.order.receiveToken, it.order.receiveAtLeast) = (CHAIN_A, address(0), 71);
-        bytes memory reason = abi.encodeWithSelector(Orders.ReceivedTooLittle.selector, 70, 71);
+        bytes memory reason = abi.encodeWithSelector(IOrders.ReceivedTooLittle.selector, 70, 71);
         _abortOnA(_execute(_sign(it)), _serve(CHAIN_A, 2), reason);
 
         it.order.receiveAtLeast = 70;
@@ -468,9 +466,9 @@ contract OrdersTest is SignedOrders {
     function test_aRelayerCannotCommandTheExecutorThroughTheApproval() external {
         Signed memory it = _sign(_swap(alice));
         it.approval = abi.encodeCall(tokenIn.transferFrom, (alice, address(permit2), 1));
-        _abortOnA(_execute(it), _check(1), abi.encodePacked(Orders.NotAPermit.selector));
+        _abortOnA(_execute(it), _check(1), abi.encodePacked(IOrders.NotAPermit.selector));
         it.approval = abi.encodeCall(tokenIn.permit, (orders.executorOf(alice), RELAYER, FUNDS, 1e18, 27, 0, 0));
-        _abortOnA(_execute(it), _check(1), abi.encodePacked(Orders.NotAPermit.selector));
+        _abortOnA(_execute(it), _check(1), abi.encodePacked(IOrders.NotAPermit.selector));
     }
 
     function test_anOldAllowanceOfTheExecutorBlocksNoOrder() external {
@@ -528,7 +526,7 @@ contract OrdersTest is SignedOrders {
         it.user = user;
         it.permit = IPermit2.PermitTransferFrom(IPermit2.TokenPermissions(address(tokenIn), 100), 0, 1e18);
         bytes memory data = abi.encodeCall(app.swap, (tokenIn, tokenOutProxy, 80, user));
-        it.order = Orders.Order(address(app), data, user, CHAIN_B, address(tokenOut), 160, RELAYER, 5, false);
+        it.order = IOrders.Order(address(app), data, user, CHAIN_B, address(tokenOut), 160, RELAYER, 5, false);
     }
 
     function _sign(Signed memory it) private view returns (Signed memory) {

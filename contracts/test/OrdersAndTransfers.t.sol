@@ -5,7 +5,8 @@ import {InteroperableAddress} from "@openzeppelin/contracts/utils/draft-Interope
 import {CrosschainToken} from "../src/bridge/CrosschainToken.sol";
 import {Erc7786Adapter} from "../src/calls/Erc7786Adapter.sol";
 import {IPermit2} from "../src/orders/IPermit2.sol";
-import {Orders} from "../src/orders/Orders.sol";
+import {IOrders} from "../src/orders/IOrders.sol";
+import {deployToken} from "./Apps.sol";
 import {CHAIN_A, CHAIN_B} from "./Coordinator.sol";
 import {SignedOrders} from "./SignedOrders.sol";
 import {vm} from "./Vm.sol";
@@ -51,7 +52,7 @@ contract OrdersAndTransfersTest is SignedOrders {
     function setUp() external {
         _deployOrders();
         address adapter = address(new Erc7786Adapter(router));
-        for (uint256 i = 0; i < 2; i++) tokens[i] = new CrosschainToken("T", "T", adapter, address(this), 2 * FUNDS);
+        for (uint256 i = 0; i < 2; i++) tokens[i] = deployToken(adapter, address(this), 2 * FUNDS, orders);
         for (uint256 i = 0; i < 2; i++) {
             tokens[i].setPeer(chains[1 - i], address(tokens[1 - i]), LIMIT, type(uint256).max);
             for (uint256 user = 0; user < 2; user++) {
@@ -122,8 +123,8 @@ contract OrdersAndTransfersTest is SignedOrders {
         Signed memory it;
         it.user = users[step.user];
         it.permit = IPermit2.PermitTransferFrom(IPermit2.TokenPermissions(token, step.amount), nonce, 1e18);
-        it.order =
-            Orders.Order(token, data, it.user, chains[to], address(tokens[to]), step.atLeast, RELAYER, step.fee, false);
+        address wanted = address(tokens[to]);
+        it.order = IOrders.Order(token, data, it.user, chains[to], wanted, step.atLeast, RELAYER, step.fee, false);
         vm.chainId(chains[step.from]);
         return _execute(_sign(it, step.user + 1));
     }

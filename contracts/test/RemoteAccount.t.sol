@@ -3,8 +3,11 @@ pragma solidity ^0.8.37;
 
 import {ERC20, IERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {Funds} from "../src/bridge/Funds.sol";
-import {Reserve} from "../src/bridge/Reserve.sol";
+import {ReserveV2} from "../src/bridge/ReserveV2.sol";
 import {RemoteAccount} from "../src/bridge/RemoteAccount.sol";
+import {CallRouter} from "../src/calls/CallRouter.sol";
+import {OrdersV2} from "../src/orders/OrdersV2.sol";
+import {deployApps, OLDER_BRIDGE, OLDER_ORDERS} from "./Apps.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 
 address constant ETHER = address(0);
@@ -17,6 +20,14 @@ using Funds for address;
 function only(address token) pure returns (address[] memory tokens) {
     tokens = new address[](1);
     tokens[0] = token;
+}
+
+function deployReserve(address wrapper, address local, uint256 fee) returns (ReserveV2) {
+    return ReserveV2(payable(vm.deployCode("ReserveV2", abi.encode(wrapper, local, fee, FUNDER))));
+}
+
+function deployReceiverRule() returns (OrdersV2 orders) {
+    (orders,) = deployApps(CallRouter(vm.deployCode("CallRouter", abi.encode(1))), OLDER_ORDERS, OLDER_BRIDGE);
 }
 
 /// @notice Anybody can mint it, or make each transfer cost its sender or its receiver something.
@@ -45,6 +56,15 @@ contract Coin is ERC20("Coin", "COIN") {
         super._update(from, to, amount);
         super._update(from, address(0), _ofSender);
         super._update(to, address(0), _ofReceiver < amount ? _ofReceiver : amount);
+    }
+}
+
+/// @notice Passes for a wrapped token.
+contract WrappedCoin is Coin {
+    OrdersV2 public immutable receiverRule;
+
+    constructor(OrdersV2 rule) {
+        receiverRule = rule;
     }
 }
 
@@ -80,14 +100,15 @@ contract Impostor {
 abstract contract Reserves {
     uint256 internal constant START = 1_000_000;
 
-    address internal wrappedUsd = address(new Coin());
+    OrdersV2 internal rule = deployReceiverRule();
+    address internal wrappedUsd = address(new WrappedCoin(rule));
     address internal usd = address(new Coin());
-    address internal wrappedEther = address(new Coin());
+    address internal wrappedEther = address(new WrappedCoin(rule));
     address[4] internal tokens = [wrappedUsd, usd, ETHER, wrappedEther];
-    Reserve internal dollars = new Reserve(wrappedUsd, usd, 10_000, FUNDER);
-    Reserve internal ethers = new Reserve(wrappedEther, ETHER, 10_000, FUNDER);
-    RemoteAccount internal hers = new RemoteAccount();
-    RemoteAccount internal his = new RemoteAccount();
+    ReserveV2 internal dollars = deployReserve(wrappedUsd, usd, 10_000);
+    ReserveV2 internal ethers = deployReserve(wrappedEther, ETHER, 10_000);
+    RemoteAccount internal hers = RemoteAccount(payable(vm.deployCode("RemoteAccountV2", "")));
+    RemoteAccount internal his = RemoteAccount(payable(vm.deployCode("RemoteAccountV2", "")));
     Pool internal pool = new Pool();
     Impostor internal impostor = new Impostor();
 
@@ -112,11 +133,11 @@ abstract contract Reserves {
         else Coin(token).mint(to, amount);
     }
 
-    function _reserveOf(uint256 token) internal view returns (Reserve) {
+    function _reserveOf(uint256 token) internal view returns (ReserveV2) {
         return token % 4 < 2 ? dollars : ethers;
     }
 
-    function _worth(Reserve reserve) internal view returns (uint256) {
+    function _worth(ReserveV2 reserve) internal view returns (uint256) {
         (uint256 ofWrapper, uint256 ofLocal) = reserve.stock();
         return ofWrapper + ofLocal;
     }
@@ -144,7 +165,7 @@ abstract contract Reserves {
         return abi.encodePacked(to, token, offset, uint8(1), uint16(data.length), data);
     }
 
-    function _through(Reserve reserve, address token) internal view returns (bytes memory) {
+    function _through(ReserveV2 reserve, address token) internal view returns (bytes memory) {
         return _withAll(address(reserve), token, 36, abi.encodeCall(reserve.exchange, (token, 0, 0, address(hers))));
     }
 }
@@ -166,25 +187,23 @@ contract ReserveAndAccountTest is Reserves {
     function test_AReservePaysOnlyForWhatArrivesAndNoFeeOnTop() external {
         Coin(usd).charge(0, 100);
         vm.assertEq(_exchange(dollars, usd, 300, ALICE), 198);
-        vm.expectRevert(abi.encodeWithSelector(Reserve.ReturnedTooLittle.selector, 197, 198));
+        vm.expectRevert(abi.encodeWithSelector(ReserveV2.ReturnedTooLittle.selector, 197, 198));
         vm.prank(ALICE);
         dollars.exchange(wrappedUsd, 300, 198, ALICE);
         Coin(usd).charge(1, 0);
-        vm.expectPartialRevert(Reserve.TokenTookMore.selector);
+        vm.expectPartialRevert(ReserveV2.TokenTookMore.selector);
         _exchange(dollars, wrappedUsd, 300, ALICE);
     }
 
     function test_AReserveRefusesOtherTokensMissingEtherLostPaymentsAndReentry() external {
-        vm.expectPartialRevert(Reserve.NotInReserve.selector);
+        vm.expectPartialRevert(ReserveV2.NotInReserve.selector);
         _exchange(dollars, wrappedEther, 100, ALICE);
         vm.expectPartialRevert(Funds.WrongValue.selector);
         ethers.exchange(ETHER, 100, 0, ALICE);
-        vm.expectPartialRevert(Reserve.ReceiverCannotSpend.selector);
+        vm.expectPartialRevert(ReserveV2.ReceiverCannotSpend.selector);
         _exchange(ethers, wrappedEther, 100, address(0));
-        for (uint256 i = 0; i < 2; i++) {
-            vm.expectPartialRevert(Reserve.ReceiverCannotSpend.selector);
-            _exchange(dollars, wrappedUsd, 100, tokens[i]);
-        }
+        vm.expectPartialRevert(ReserveV2.ReceiverCannotSpend.selector);
+        _exchange(dollars, wrappedUsd, 100, usd);
         impostor.plan(address(ethers), abi.encodeCall(ethers.exchange, (ETHER, 0, 0, ALICE)));
         _exchange(ethers, wrappedEther, 100, address(impostor));
         vm.assertEq(impostor.response(), REENTRY);
@@ -192,24 +211,27 @@ contract ReserveAndAccountTest is Reserves {
 
     function test_AReserveNeedsTwoExistingTokensWithTheSameDecimals() external {
         Coin(wrappedUsd).setDecimals(6);
-        vm.expectRevert(abi.encodeWithSelector(Reserve.DecimalsDiffer.selector, 6, 18));
+        vm.expectRevert(abi.encodeWithSelector(ReserveV2.DecimalsDiffer.selector, 6, 18));
         this.open(wrappedUsd, ETHER, 0);
-        vm.expectPartialRevert(Reserve.NotAToken.selector);
+        vm.expectPartialRevert(ReserveV2.NotAToken.selector);
         this.open(ALICE, usd, 0);
-        vm.expectPartialRevert(Reserve.BadTerms.selector);
+        vm.expectPartialRevert(ReserveV2.BadTerms.selector);
         this.open(usd, usd, 0);
-        vm.expectPartialRevert(Reserve.BadTerms.selector);
+        vm.expectPartialRevert(ReserveV2.BadTerms.selector);
         this.open(wrappedEther, ETHER, 1_000_000);
+        vm.expectRevert(abi.encodeWithSelector(ReserveV2.NotAWrapper.selector, usd));
+        this.open(usd, ETHER, 0);
     }
 
     function test_OnlyTheFunderEmptiesAReserveAndACallThenNamesIt() external {
-        vm.expectPartialRevert(Reserve.NotTheFunder.selector);
+        vm.expectPartialRevert(ReserveV2.NotTheFunder.selector);
         ethers.withdraw(only(wrappedEther), 1, ALICE);
         vm.prank(FUNDER);
         ethers.withdraw(only(wrappedEther), type(uint256).max, FUNDER);
 
         vm.assertEq(wrappedEther.heldBy(FUNDER), START);
-        _fails(_sale(990, 500), abi.encodeWithSelector(Reserve.TooLittleStock.selector, ethers, wrappedEther, 495, 0));
+        bytes4 tooLittle = ReserveV2.TooLittleStock.selector;
+        _fails(_sale(990, 500), abi.encodeWithSelector(tooLittle, ethers, wrappedEther, 495, 0));
     }
 
     function test_OneCallEmptiesAReserveWhereverAnExchangeHasMovedTheStock() external {
@@ -261,15 +283,15 @@ contract ReserveAndAccountTest is Reserves {
     }
 
     function open(address wrapper, address local, uint256 fee) external {
-        new Reserve(wrapper, local, fee, FUNDER);
+        new ReserveV2(wrapper, local, fee, FUNDER);
     }
 
-    function _exchange(Reserve reserve, address token, uint256 amount, address to) private returns (uint256) {
+    function _exchange(ReserveV2 reserve, address token, uint256 amount, address to) private returns (uint256) {
         vm.prank(ALICE);
         return reserve.exchange{value: token == ETHER ? amount : 0}(token, amount, 0, to);
     }
 
-    function _empty(Reserve reserve) private {
+    function _empty(ReserveV2 reserve) private {
         address[] memory both = new address[](2);
         (both[0], both[1]) = (reserve.wrapper(), reserve.local());
         vm.prank(FUNDER);
@@ -342,7 +364,7 @@ contract AccountActors is Reserves {
         vm.prank(MALLORY);
         try _reserveOf(token).exchange{value: given == ETHER ? amount : 0}(given, amount, 0, address(impostor)) {}
         catch (bytes memory reason) {
-            vm.assertEq(reason, abi.encodeWithSelector(Reserve.TokenTookMore.selector, usd));
+            vm.assertEq(reason, abi.encodeWithSelector(ReserveV2.TokenTookMore.selector, usd));
         }
         Coin(usd).charge(0, 0);
     }
@@ -377,8 +399,8 @@ contract AccountActors is Reserves {
         if (way == 2) return (token, abi.encodeCall(IERC20.transfer, (MALLORY, 9)));
         if (way == 3) return (address(hers), abi.encodeCall(hers.pay, (token, MALLORY, 9)));
         if (way == 4) return (address(hers), abi.encodeCall(hers.run, (token, 0, _withAll(token, ETHER, 0, approval))));
-        if (way == 5) return (victim, abi.encodeCall(Reserve.withdraw, (only(token), 9, MALLORY)));
-        return (victim, abi.encodeCall(Reserve.exchange, (token, 9, 0, MALLORY)));
+        if (way == 5) return (victim, abi.encodeCall(ReserveV2.withdraw, (only(token), 9, MALLORY)));
+        return (victim, abi.encodeCall(ReserveV2.exchange, (token, 9, 0, MALLORY)));
     }
 
     function _token(bytes1 die) private view returns (address) {

@@ -2,8 +2,11 @@
 pragma solidity ^0.8.37;
 
 import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
+import {TokenBridgeV2} from "../src/bridge/TokenBridgeV2.sol";
 import {IPermit2} from "../src/orders/IPermit2.sol";
-import {Orders} from "../src/orders/Orders.sol";
+import {IOrders} from "../src/orders/IOrders.sol";
+import {OrdersV2} from "../src/orders/OrdersV2.sol";
+import {deployApps, OLDER_BRIDGE, OLDER_ORDERS} from "./Apps.sol";
 import {TwoRollups} from "./TwoRollups.sol";
 import {vm} from "./Vm.sol";
 
@@ -20,7 +23,7 @@ abstract contract SignedOrders is TwoRollups {
     struct Signed {
         address user;
         IPermit2.PermitTransferFrom permit;
-        Orders.Order order;
+        IOrders.Order order;
         bytes signature;
         bytes approval;
     }
@@ -47,25 +50,31 @@ abstract contract SignedOrders is TwoRollups {
         bool feeFromProceeds;
     }
 
-    address internal constant ADAPTER = address(0xada97e2);
     address internal constant RELAYER = address(0x7e1a7);
     string internal constant ORDER = "Order(address user,address app,bytes data,address receiver,"
         "uint256 receiveChainId,address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee,"
         "bool feeFromProceeds)";
 
-    Orders internal orders;
+    OrdersV2 internal orders;
+    TokenBridgeV2 internal bridge;
     IPermit2 internal permit2;
 
+    /// @dev Deploys a network whose admin, this contract, has chosen to limit no token.
     function _deployOrders() internal {
         _deployRouter();
-        orders = new Orders(router);
+        _deployApps(OLDER_ORDERS, OLDER_BRIDGE);
+        bridge.setUnlimitedByDefault(true);
+    }
+
+    function _deployApps(address olderOrders, address olderBridge) internal {
+        (orders, bridge) = deployApps(router, olderOrders, olderBridge);
         permit2 = orders.PERMIT2();
         string memory code = vm.readFile("../libs/contract-bindings/src/main/resources/external/Permit2.hex");
         vm.etch(address(permit2), vm.parseBytes(code));
     }
 
     function _witness(Signed memory it) internal pure returns (Witness memory) {
-        Orders.Order memory o = it.order;
+        IOrders.Order memory o = it.order;
         return Witness(
             it.user, o.app, o.data, o.receiver, o.receiveChainId, o.receiveToken, o.receiveAtLeast, o.relayer, o.fee,
             o.feeFromProceeds

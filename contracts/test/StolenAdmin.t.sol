@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {TokenBridge} from "../src/bridge/TokenBridge.sol";
-import {Orders} from "../src/orders/Orders.sol";
 import {CallRouter} from "../src/calls/CallRouter.sol";
 import {Mailbox} from "../src/mailbox/Mailbox.sol";
+import {OLDER_BRIDGE, OLDER_ORDERS} from "./Apps.sol";
 import {CHAIN_A, CHAIN_B, COORDINATOR} from "./Coordinator.sol";
+import {SignedOrders} from "./SignedOrders.sol";
 import {QuirkyToken} from "./TokenBridge.t.sol";
-import {TwoRollups} from "./TwoRollups.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 
 uint256 constant OWNER_KEY = 7;
@@ -27,20 +26,21 @@ function activatedByItsAdmin() returns (Mailbox mailbox) {
 
 /// @notice A thief has the admin's key. Each test ends with an invented message that would empty the bridge on A.
 /// forge-config: default.isolate = true
-contract StolenAdminTest is TwoRollups {
+contract StolenAdminTest is SignedOrders {
     address private constant ALICE = address(0xa11ce);
     address private constant THIEF = address(0xbad);
 
     address private admin = vm.addr(ADMIN_KEY);
     QuirkyToken private gold = new QuirkyToken(ALICE);
-    TokenBridge private bridge;
     Mailbox.Message private invented;
 
     function setUp() external {
         vm.chainId(CHAIN_A);
         mailbox = activatedByItsAdmin();
         router = new CallRouter(mailbox);
-        bridge = new TokenBridge(new Orders(router), address(0));
+        _deployApps(OLDER_ORDERS, OLDER_BRIDGE);
+        vm.prank(admin);
+        bridge.setUnlimitedByDefault(true);
         vm.prank(ALICE);
         gold.approve(address(bridge), 1000);
         bytes memory out = abi.encodeCall(bridge.send, (CHAIN_B, address(gold), 1000, ALICE));

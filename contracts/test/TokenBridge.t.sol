@@ -6,8 +6,9 @@ import {ERC721} from "@openzeppelin/contracts/token/ERC721/ERC721.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {ICallRouter} from "../src/calls/ICallRouter.sol";
 import {IMailbox} from "../src/mailbox/IMailbox.sol";
+import {BridgeBooks} from "../src/bridge/BridgeBooks.sol";
 import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
-import {TokenBridge} from "../src/bridge/TokenBridge.sol";
+import {ADAPTER} from "./Apps.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, Mailbox} from "./Coordinator.sol";
 import {oneCall, SignedOrders} from "./SignedOrders.sol";
 import {lastGas, Vm, vm} from "./Vm.sol";
@@ -97,7 +98,6 @@ contract TokenBridgeTest is SignedOrders {
     address private constant ALICE = address(0xa11ce);
     address private constant BOB = address(0xb0b);
 
-    TokenBridge private bridge;
     Shop private shop = new Shop();
     QuirkyToken private gold = new QuirkyToken(ALICE);
     QuirkyToken private silver = new QuirkyToken(address(shop));
@@ -106,7 +106,6 @@ contract TokenBridgeTest is SignedOrders {
 
     function setUp() external {
         _deployOrders();
-        bridge = new TokenBridge(orders, ADAPTER);
         goldOnB = ERC20(bridge.wrapperOf(CHAIN_A, address(gold)));
         silverOnA = ERC20(bridge.wrapperOf(CHAIN_B, address(silver)));
         vm.prank(ALICE);
@@ -392,7 +391,7 @@ contract TokenBridgeTest is SignedOrders {
         _limit(40);
         vm.etch(address(gold), hex"fe");
 
-        TokenBridge.BookReport[] memory page = bridge.books(CHAIN_B, 0, type(uint256).max);
+        BridgeBooks.BookReport[] memory page = bridge.books(CHAIN_B, 0, type(uint256).max);
 
         vm.assertEq(page.length, 2);
         vm.assertEq(abi.encode(page[0]), abi.encode(gold, gold, 60, 30, 40, vm.getBlockTimestamp() + 2 days));

@@ -3,7 +3,6 @@ pragma solidity ^0.8.37;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
-import {TokenBridge} from "../src/bridge/TokenBridge.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, Mailbox} from "./Coordinator.sol";
 import {QuirkyToken, Shop} from "./TokenBridge.t.sol";
 import {oneCall, SignedOrders} from "./SignedOrders.sol";
@@ -28,7 +27,6 @@ contract TokenBridgeInvariants is SignedOrders {
     uint256 private constant HOSTILE = 99999;
     address private constant USER = address(0xa11ce);
 
-    TokenBridge private bridge;
     Shop private shop = new Shop();
 
     /// @dev The second is at home on B, and the others on A. Only the last one gets quirks.
@@ -37,7 +35,6 @@ contract TokenBridgeInvariants is SignedOrders {
 
     function setUp() external {
         _deployOrders();
-        bridge = new TokenBridge(orders, ADAPTER);
         for (uint256 i = 0; i < tokens.length; i++) {
             tokens[i] = new QuirkyToken(USER);
             vm.prank(USER);

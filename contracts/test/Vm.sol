@@ -21,6 +21,7 @@ interface Vm {
     function coinbase(address recipient) external;
     function cool(address target) external;
     function deal(address account, uint256 balance) external;
+    function deployCode(string calldata artifact, bytes calldata arguments) external returns (address);
     function eip712HashStruct(string calldata definition, bytes calldata encoded) external pure returns (bytes32);
     function etch(address target, bytes calldata code) external;
     function expectPartialRevert(bytes4 selector) external;
@@ -28,6 +29,7 @@ interface Vm {
     function fee(uint256 baseFee) external;
     function getBlockNumber() external view returns (uint256);
     function getBlockTimestamp() external view returns (uint256);
+    function getCode(string calldata artifact) external view returns (bytes memory);
     function getRecordedLogs() external returns (Log[] memory);
     function lastCallGas() external view returns (uint64 limit, uint64 used, uint64 memoryUsed, int64 refunded);
     function parseBytes(string calldata text) external pure returns (bytes memory);
