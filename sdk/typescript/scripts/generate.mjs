@@ -15,25 +15,35 @@ function artifact(name) {
 
 for (const folder of ['contracts', 'dist']) rmSync(folder, { recursive: true, force: true });
 mkdirSync('contracts');
-for (const file of ['calls/ICallRouter.sol', 'mailbox/IMailbox.sol', 'bridge/ITokenBridge.sol']) {
-  copyFileSync(`../../contracts/src/${file}`, `contracts/${basename(file)}`);
+const interfaces = [
+  'calls/ICallRouter', 'mailbox/IMailbox', 'bridge/ITokenBridge', 'bridge/ITokenBridgeV2', 'orders/IOrders',
+];
+for (const file of interfaces) {
+  copyFileSync(`../../contracts/src/${file}.sol`, `contracts/${basename(file)}.sol`);
 }
 
-const [mailbox, router, adapter, orders, bridge, token] =
-  ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'TokenBridge', 'CrosschainToken'].map(artifact);
-const reserve = artifact('Reserve');
+const [mailbox, router, adapter, orders, bridge, reserve] =
+  ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'TokenBridge', 'Reserve'].map(artifact);
+const [ordersV2, bridgeV2, reserveV2, tokenV2] =
+  ['OrdersV2', 'TokenBridgeV2', 'ReserveV2', 'CrosschainTokenV2'].map(artifact);
 const devnetAccount = (name) => privateKeyToAddress(keccak256(toHex(`superblock devnet ${name}`)));
 const created = (contract, ...args) =>
   getCreate2Address({ from: DEPLOYER, salt: zeroHash, bytecode: encodeDeployData({ ...contract, args }) });
 const devnetMailbox = created(mailbox, devnetAccount('owner'));
 const devnetRouter = created(router, devnetMailbox);
+const [devnetAdapter, devnetOrdersV1] = [created(adapter, devnetRouter), created(orders, devnetRouter)];
+const devnetBridgeV1 = created(bridge, devnetOrdersV1, devnetAdapter);
+const bridgeV2CodeHash = keccak256(bridgeV2.bytecode);
+const devnetOrders = created(ordersV2, devnetRouter, devnetAdapter, devnetOrdersV1, devnetBridgeV1, bridgeV2CodeHash);
+const devnetBridge = getCreate2Address({ from: devnetOrders, salt: zeroHash, bytecodeHash: bridgeV2CodeHash });
 
 writeFileSync('forge/Devnet.sol', `// SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.13;
 
 // scripts/generate.mjs writes this file.
 address constant DEVNET_ROUTER = ${devnetRouter};
-address constant DEVNET_BRIDGE = ${created(bridge, created(orders, devnetRouter), created(adapter, devnetRouter))};
+address constant DEVNET_BRIDGE = ${devnetBridge};
+address constant DEVNET_BRIDGE_V1 = ${devnetBridgeV1};
 `);
 
 const constants = {
@@ -44,19 +54,21 @@ const constants = {
   mailboxAbi: mailbox.abi,
   routerAbi: router.abi,
   adapterAbi: adapter.abi,
-  ordersAbi: orders.abi,
-  bridgeAbi: bridge.abi,
-  reserveAbi: reserve.abi,
-  crosschainTokenAbi: token.abi,
+  // The newest version's ABIs contain those of the older ones.
+  ordersAbi: ordersV2.abi,
+  bridgeAbi: bridgeV2.abi,
+  reserveAbi: reserveV2.abi,
+  crosschainTokenAbi: tokenV2.abi,
+  bridgeV2CodeHash,
 };
 const initCode = {
   router: router.bytecode, adapter: adapter.bytecode, orders: orders.bytecode, bridge: bridge.bytecode,
-  reserve: reserve.bytecode,
+  reserve: reserve.bytecode, ordersV2: ordersV2.bytecode, reserveV2: reserveV2.bytecode,
 };
 writeFileSync('src/generated.ts', [
   '// scripts/generate.mjs writes this file.',
   ...Object.entries(constants).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)} as const;`),
-  `export const initCode: Record<'router' | 'adapter' | 'orders' | 'bridge' | 'reserve', \`0x\${string}\`> =`,
+  `export const initCode: Record<'${Object.keys(initCode).join("' | '")}', \`0x\${string}\`> =`,
   `  ${JSON.stringify(initCode)};`,
   '',
 ].join('\n'));

@@ -1,13 +1,17 @@
 import type { Abi, Address, Client, ContractFunctionName, Hash } from 'viem';
+import { getRemoteAccount } from './account.js';
+import { type OpenOrderReference, waitForOpenOrder } from './escrow.js';
+import type { CommittedOrder } from './executed.js';
 import { type CommittedXt, type WaitOptions, type WatchXtParameters, waitForXt, watchXt } from './follow.js';
 import type { TimeoutOptions } from './http.js';
 import * as check from './input.js';
-import type { Network } from './network.js';
-import {
-  type CommittedOrder, type OrderParameters, type OrderQuote, type SentOrder, type SignedOrder,
-  quoteOrder, sendOrder, signOrder, waitForOrder,
-} from './order.js';
-import { type Route, type RouteParameters, buildRoute, getRemoteAccount } from './route.js';
+import { type MigrateParameters, migrateWrapper } from './migrate.js';
+import { type Network, versionOf } from './network.js';
+import { type OpenOrder, type RefundOptions, buildOpenOrder } from './open.js';
+import { type SentOrder, type SignedOrder, sendOrder, signOrder, waitForOrder } from './order.js';
+import { type OrderQuote, quoteOrder } from './quote.js';
+import { type Route, type RouteParameters, buildRoute } from './route.js';
+import type { OrderParameters } from './terms.js';
 import { throwPrintable } from './text.js';
 import {
   type PrepareXtParameters, type PreparedXt, type QuoteOptions, type SignedXt, type Signers, type XtQuote, prepareXt,
@@ -107,12 +111,17 @@ export type SuperblockActions = {
 
   /**
    * Returns the account that holds the client's tokens and positions on the other rollups, and makes its routes' calls.
+   * Each version of the bridge gives the user one. Without a pin, this is the oldest that the user has used, or else
+   * the newest.
    *
    * @returns one address, which is the same on every other rollup, and for a key, a wallet and an order alike.
    * @example
    * const account = await client.getRemoteAccount();
    */
-  getRemoteAccount(): Promise<Address>;
+  getRemoteAccount(parameters?: {
+    /** The rollup on which to look for an older account; by default every other rollup. */
+    chainId?: number;
+  }): Promise<Address>;
 
   /**
    * Builds a call of the bridge that takes tokens to another rollup, makes a list of calls there, and brings the
@@ -130,7 +139,17 @@ export type SuperblockActions = {
   buildRoute(parameters: RouteParameters): Promise<Route>;
 
   /**
-   * Simulates an order before the user signs it. It throws `XtFailedError` if the app's call would fail, and
+   * Exchanges an older bridge's wrapper for the newest bridge's. One xT sends it home and bridges it again. The client
+   * needs a local account with ether on both rollups.
+   *
+   * @returns the xT, and the new wrapper's address.
+   * @example
+   * const { wrapper } = await client.migrateWrapper({ token: olderWrapper });
+   */
+  migrateWrapper(parameters: MigrateParameters & WaitOptions): Promise<CommittedXt & { wrapper: Address }>;
+
+  /**
+   * Simulates an order before the user signs or opens it. It throws `XtFailedError` if the app's call would fail, and
    * `RequestFailedError` if the relayer would refuse the order.
    *
    * @returns the app's return value and the relayer's fee.
@@ -144,7 +163,10 @@ export type SuperblockActions = {
    * });
    */
   quoteOrder<const abi extends Abi, name extends FunctionName<abi>>(
-    parameters: OrderParameters<abi, name>,
+    parameters: OrderParameters<abi, name> & {
+      /** Quotes an order for `buildOpenOrder`, which may spend ether. */
+      onchain?: boolean;
+    },
   ): Promise<OrderQuote<abi, name>>;
 
   /**
@@ -194,6 +216,31 @@ export type SuperblockActions = {
    * const { xtId, returned } = await client.waitForOrder(sent);
    */
   waitForOrder(parameters: { signed: SignedOrder; xtId?: Hash; abi?: Abi } & WaitOptions): Promise<CommittedOrder>;
+
+  /**
+   * Builds the ordinary calls with which any wallet opens an order on chain and puts its input in escrow. It checks the
+   * order and the relayer's fees as `signOrder` does. Nothing is signed or sent.
+   *
+   * @returns the calls, for `sendTransaction`, `sendCalls`, a Safe's batch or a user operation.
+   * @example
+   * const { fee } = await client.quoteOrder({ ...route.order(minimum), onchain: true });
+   * const order = await client.buildOpenOrder({ ...route.order(minimum), maxFee: fee });
+   * await client.sendCalls({ calls: order.calls });
+   */
+  buildOpenOrder<const abi extends Abi, name extends FunctionName<abi>>(
+    parameters: OrderParameters<abi, name> & RefundOptions & TimeoutOptions,
+  ): Promise<OpenOrder>;
+
+  /**
+   * Waits until an on-chain order's xT reaches the status `until`. It throws `OrderRefundedError` if the order was
+   * refunded instead, and `OrderNotOpenedError` if the transaction has not opened it. Pass the result of
+   * `buildOpenOrder`, a transaction's `hash`, or both.
+   *
+   * @returns the xT that has committed, and the app's return data.
+   * @example
+   * const { xtId, returned } = await client.waitForOpenOrder({ ...order, hash });
+   */
+  waitForOpenOrder(parameters: OpenOrderReference & WaitOptions): Promise<CommittedOrder & { orderId: Hash }>;
 };
 
 /**
@@ -210,6 +257,7 @@ export type SuperblockActions = {
  */
 export function superblockActions(network: Network) {
   check.address(network.mailbox, 'mailbox');
+  versionOf(network);
   return (client: Client): SuperblockActions => ({
     prepareXt: (parameters) => prepareXt(client, network, parameters).catch(throwPrintable),
     quoteXt: (parameters) => quoteXt(client, network, parameters).catch(throwPrintable),
@@ -219,12 +267,16 @@ export function superblockActions(network: Network) {
     sendXtSync: (parameters) => sendXtSync(client, network, parameters).catch(throwPrintable),
     waitForXt: (parameters) => waitForXt(network, parameters).catch(throwPrintable),
     watchXt: (parameters) => watchXt(network, parameters),
-    getRemoteAccount: () => getRemoteAccount(client, network).catch(throwPrintable),
+    getRemoteAccount: (parameters) => getRemoteAccount(client, network, parameters).catch(throwPrintable),
     buildRoute: (parameters) => buildRoute(client, network, parameters).catch(throwPrintable),
+    migrateWrapper: (parameters) => migrateWrapper(client, network, parameters).catch(throwPrintable),
     quoteOrder: (parameters) =>
       quoteOrder(client, network, parameters as OrderParameters).catch(throwPrintable) as Promise<never>,
     signOrder: (parameters) => signOrder(client, network, parameters as OrderParameters).catch(throwPrintable),
     sendOrder: (parameters) => sendOrder(client, network, parameters as OrderParameters).catch(throwPrintable),
     waitForOrder: (parameters) => waitForOrder(network, parameters).catch(throwPrintable),
+    buildOpenOrder: (parameters) =>
+      buildOpenOrder(client, network, parameters as OrderParameters).catch(throwPrintable),
+    waitForOpenOrder: (parameters) => waitForOpenOrder(client, network, parameters).catch(throwPrintable),
   });
 }

@@ -89,14 +89,24 @@ async function askWallet(wallet: Client, rollup: PublicClient, need: Need): Prom
     const approval = signature && { ...permit.terms, signature };
     if (approval && await takesPermit(rollup, need, approval)) return approval;
   }
-  const values = await approvalsFor(rollup, need);
+  const values = await approvalsFor(rollup, need, 'Permit2', [maxUint256, need.amount]);
   if (values.length > 0 && !permit && kind === 'plain') await requireEther(wallet, rollup, need);
   for (const value of values) await approve(wallet, rollup, need, value);
   return undefined;
 }
 
-/** Lists the amounts of the ERC-20 `approve` calls to send. USDT needs a reset to zero before a new allowance. */
-async function approvalsFor(rollup: PublicClient, need: Need): Promise<bigint[]> {
+/**
+ * Lists the amounts of the ERC-20 `approve` calls to send. USDT needs a reset to zero before a new allowance.
+ *
+ * @param spenderName what an error calls the spender
+ * @param wanted the allowances to try, in this order
+ */
+export async function approvalsFor(
+  rollup: PublicClient,
+  need: Allowance & { amount: bigint },
+  spenderName: string,
+  wanted: bigint[],
+): Promise<bigint[]> {
   const old = await allowanceOf(rollup, need);
   if (old >= need.amount) return [];
   let cause: BaseError | undefined;
@@ -109,12 +119,12 @@ async function approvalsFor(rollup: PublicClient, need: Need): Promise<bigint[]>
   // Tokens like USDT only accept a new allowance if the old one is zero. Simulating `approve` for a random spender,
   // whose allowance is zero, shows whether resetting the allowance first would help.
   const stranger = toHex(crypto.getRandomValues(new Uint8Array(20)));
-  for (const value of [maxUint256, need.amount]) {
+  for (const value of wanted) {
     if (await takes(need.spender, value)) return [value];
     if (old > 0n && await takes(need.spender, 0n) && await takes(stranger, value)) return [0n, value];
   }
   const why = cause?.shortMessage ?? 'It returns false.';
-  throw new WalletError('token-refused', `The token refuses to approve Permit2. ${why}`, cause);
+  throw new WalletError('token-refused', `The token refuses to approve ${spenderName}. ${why}`, cause);
 }
 
 /**

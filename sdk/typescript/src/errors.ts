@@ -5,6 +5,7 @@ import type { XtStatus } from './follow.js';
 import {
   adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, reserveAbi, routerAbi,
 } from './generated.js';
+import type { Version } from './network.js';
 import type { Schemas } from './openapi.js';
 import type { SignedOrder } from './order.js';
 import { printable } from './text.js';
@@ -85,6 +86,50 @@ export class NonceUsedError extends BaseError {
       'This order, or the refused order that it replaces, has already run or was cancelled. Check your balances.',
       documented('NonceUsedError'),
     );
+  }
+}
+
+/** An on-chain order has not run by its deadline, and its user has got the input back. */
+export class OrderRefundedError extends BaseError {
+  readonly orderId: Hash;
+  /** Why the order has not run, if the relayer says so. The SDK cannot verify it. */
+  readonly reason?: string;
+  /** The decoded revert of the relayer's last attempt, if it has an error of a known ABI. */
+  readonly revert?: Revert;
+
+  constructor({ orderId, reason, revertData }: { orderId: Hash; reason?: string; revertData?: Hex }, abi: Abi = []) {
+    const decoded = revertData && decode(revertData, abi);
+    const why = (decoded?.words ?? reason)?.replace(/\.$/, '');
+    super(printable(`The order has not run, and was refunded.${why ? ` The relayer's reason: ${why}.` : ''}`),
+      documented('OrderRefundedError'));
+    this.orderId = orderId;
+    this.reason = reason;
+    this.revert = decoded && { errorName: decoded.errorName, args: decoded.args };
+  }
+}
+
+/** A transaction has not opened the on-chain order, so nothing is in escrow. */
+export class OrderNotOpenedError extends BaseError {
+  /** What became of the transaction. With `expired`, no transaction has opened the order before its deadline. */
+  readonly problem: 'reverted' | 'replaced' | 'no-order' | 'expired';
+
+  constructor(problem: OrderNotOpenedError['problem'], words: string) {
+    super(words, documented('OrderNotOpenedError'));
+    this.problem = problem;
+  }
+}
+
+/** A call needs a version of Orders and the bridge that a rollup lacks, or mixes two versions. Nothing was signed. */
+export class VersionError extends BaseError {
+  /** The version that is needed. */
+  readonly needed: Version;
+  /** The rollup that lacks it; absent if the call mixes versions. */
+  readonly chainId?: number;
+
+  constructor(words: string, needed: Version, chainId?: number) {
+    super(words, documented('VersionError'));
+    this.needed = needed;
+    this.chainId = chainId;
   }
 }
 
@@ -177,6 +222,8 @@ export class WaitTimeoutError extends BaseError {
   readonly xt?: SignedXt;
   /** The signed order. Resume with `waitForOrder({ signed })`. */
   readonly signed?: SignedOrder;
+  /** The on-chain order's ID, once it is known. Resume with `waitForOpenOrder({ orderId })`. */
+  readonly orderId?: Hash;
 
   constructor(cause?: Error) {
     super('The network has not finished in time. What you sent may still commit until its deadline.', {
@@ -237,6 +284,14 @@ const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
   ['NotInReserve', ([reserve, token]) => `the reserve ${reserve} does not exchange the token ${token}`],
   ['NotAToken', ([token]) => `${token} is no ERC-20 token with its home on this rollup`],
   ['WrapperGoesOnlyHome', ([token, home]) => `the token ${token} is at home on ${home}, and this call goes elsewhere`],
+  ['LimitNotChosen', ([chainId, token]) => (
+    `its admin has not chosen a limit for the token ${token} with rollup ${chainId}`
+  )],
+  ['RebasingToken', ([token]) => `the token ${token} rebases; bridge a version of it whose balances stay fixed`],
+  ['OlderWrapper', ([token, bridge]) => `the token ${token} is a wrapper of the older bridge ${bridge}`],
+  ['TokenShortfall', ([token, held, locked]) => (
+    `the bridge takes no more of the token ${token}, because it holds ${held} of the ${locked} that it has locked`
+  )],
   ['FailedCall', () => 'a call there failed without a reason; check its function, and the addresses on that rollup'],
   ['InvalidNonce', () => 'the order has run already, or was cancelled'],
   ['InvalidSigner', () => 'the signature is not from the user, or the order was changed'],

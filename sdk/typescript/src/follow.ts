@@ -167,7 +167,7 @@ const PENDING = {
   blockHash: null, blockNumber: null, transactionHash: null, transactionIndex: null, logIndex: null, removed: false,
 };
 
-function legsOf(results?: Schemas['LegReport'][]): LegResult[] | undefined {
+export function legsOf(results?: Schemas['LegReport'][]): LegResult[] | undefined {
   const pending = (log: Schemas['LegReport.LogReport']) => ({ ...PENDING, ...log }) as XtLog;
   return results?.map((leg) => ({
     ...leg,

@@ -34,6 +34,9 @@ type Operations = { [path in Posted]: paths[`/api/v1/${path}`]['post'] } & {
   [path: `xts?wait=${string}`]: paths['/api/v1/xts']['post'];
   'xts/prepare?simulate=true': paths['/api/v1/xts/prepare']['post'];
   relayer: paths['/api/v1/relayer']['get'];
+  rollups: paths['/api/v1/rollups']['get'];
+  [path: `orders/${Hash}`]: { requestBody?: never; responses: { 200: { content: { 'application/json': any } } } };
+  [path: `xts?hash=${Hash}`]: paths['/api/v1/xts']['get'];
   [path: `xts/${Hash}`]: paths['/api/v1/xts/{xtId}']['get'];
 };
 

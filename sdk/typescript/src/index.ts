@@ -1,9 +1,12 @@
 export { type SuperblockActions, superblockActions } from './actions.js';
 export { type Binding, type XtTransaction, bindingHash } from './binding.js';
 export {
-  BadResponseError, InvalidInputError, NonceUsedError, type Reason, RequestFailedError, type Revert, UnsafeAloneError,
-  WaitTimeoutError, WalletError, XtBrokenError, XtFailedError,
+  BadResponseError, InvalidInputError, NonceUsedError, OrderNotOpenedError, OrderRefundedError, type Reason,
+  RequestFailedError, type Revert, UnsafeAloneError, VersionError, WaitTimeoutError, WalletError, XtBrokenError,
+  XtFailedError,
 } from './errors.js';
+export type { OpenOrderReference } from './escrow.js';
+export type { CommittedOrder } from './executed.js';
 export type {
   CommittedXt, LegResult, WaitOptions, WatchXtParameters, XtLog, XtProgress, XtState, XtStatus,
 } from './follow.js';
@@ -11,11 +14,15 @@ export {
   adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, reserveAbi, routerAbi,
 } from './generated.js';
 export type { TimeoutOptions } from './http.js';
+export type { MigrateParameters } from './migrate.js';
 export {
-  type Addresses, type Network, defineRollup, devnet, devnetEtherReserve, devnetGold, explorerUrl, getAddresses,
-  reserveBytecode,
+  type Addresses, type Network, type Version, defineRollup, devnet, devnetEtherReserve, devnetGold, explorerUrl,
+  getAddresses, getReserveBytecode, reserveBytecode,
 } from './network.js';
+export type { OpenOrder, RefundOptions } from './open.js';
 export type { Schemas, paths as Paths } from './openapi.js';
-export type { CommittedOrder, OrderParameters, OrderQuote, SentOrder, SignedOrder } from './order.js';
+export type { SentOrder, SignedOrder } from './order.js';
+export type { OrderQuote } from './quote.js';
 export type { Route, RouteCall, RouteContext, RouteParameters, RouteStep } from './route.js';
+export type { OrderParameters } from './terms.js';
 export type { CallOptions, PrepareXtParameters, PreparedXt, QuoteOptions, SignedXt, XtQuote } from './xt.js';

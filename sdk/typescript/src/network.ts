@@ -2,8 +2,14 @@ import {
   type Address, type Hex, type PublicClient, concat, createPublicClient, defineChain, getAddress, getCreate2Address,
   http, pad, zeroHash,
 } from 'viem';
-import { deployer, devnetMailbox, etherReserve, gold, initCode } from './generated.js';
+import { bridgeV2CodeHash, deployer, devnetMailbox, etherReserve, gold, initCode } from './generated.js';
 import * as check from './input.js';
+
+/** A version of Orders and the bridge. Each has its own wrappers, remote accounts and reserves. */
+export type Version = 1 | 2;
+
+/** All versions, the oldest first. */
+export const VERSIONS: readonly Version[] = [1, 2];
 
 /** A Superblock network, as its operator publishes it. */
 export type Network = {
@@ -15,6 +21,11 @@ export type Network = {
   relayerUrl?: string;
   /** An API key with the role `submit`, if the network requires one. It is never sent to a relayer. */
   apiKey?: string;
+  /**
+   * Pins the version of Orders and the bridge. Without it, the actions use the newest one, unless the user's funds are
+   * in an older one.
+   */
+  version?: Version;
 };
 
 /** The network that `./superblock devnet` starts. */
@@ -26,42 +37,62 @@ export const devnetGold: Address = gold;
 /** The devnet's ether reserve on rollups 77777 and 88888. It swaps bridged and native ether for a 0.05 % fee. */
 export const devnetEtherReserve: Address = etherReserve;
 
-/** Creation code of `Reserve`. Arguments: the wrapped token, the local token, the fee in millionths, the funder. */
-export const reserveBytecode: Hex = initCode.reserve;
+/**
+ * Creation code of the newest version's reserve. Arguments: the wrapped token, the local token, the fee in millionths,
+ * the funder.
+ */
+export const reserveBytecode: Hex = initCode.reserveV2;
+
+/**
+ * Returns the creation code of a reserve for the wrappers of the pinned version, or else of the newest.
+ *
+ * @returns code that takes the same arguments as `reserveBytecode`.
+ * @example
+ * const bytecode = getReserveBytecode({ version: 1 });
+ */
+export function getReserveBytecode(network: Pick<Network, 'version'>): Hex {
+  return { 1: initCode.reserve, 2: initCode.reserveV2 }[versionOf(network)];
+}
 
 /** The contracts that every rollup of a network has. */
 export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'bridge' | 'permit2', Address>;
 
 /**
- * Computes the addresses that are the same on every rollup of a network. It makes no request.
+ * Computes the addresses that are the same on every rollup of a network. It makes no request, so `orders` and `bridge`
+ * are those of the pinned version, or else of the newest.
  *
  * @returns the addresses of the network's contracts.
  * @example
  * const { router, bridge } = getAddresses(devnet);
  */
-export function getAddresses({ mailbox }: Pick<Network, 'mailbox'>): Addresses {
+export function getAddresses(network: Pick<Network, 'mailbox' | 'version'>): Addresses {
+  const { mailbox } = network;
   check.address(mailbox, 'mailbox');
-  if (latest?.mailbox !== getAddress(mailbox)) latest = addressesOf(mailbox);
-  return { ...latest };
+  if (latest?.[1].mailbox !== getAddress(mailbox)) latest = addressesOf(mailbox);
+  return { ...latest[versionOf(network)] };
 }
 
 /** The addresses that were computed last. Computing them hashes the contracts' code, which takes milliseconds. */
-let latest: Addresses | undefined;
+let latest: Record<Version, Addresses> | undefined;
 
-function addressesOf(mailbox: Address): Addresses {
-  const router = created(initCode.router, mailbox);
-  const [adapter, orders] = [created(initCode.adapter, router), created(initCode.orders, router)];
-  return {
-    mailbox: getAddress(mailbox),
-    router,
-    adapter,
-    orders,
-    bridge: created(initCode.bridge, orders, adapter),
-    permit2: '0x000000000022D473030F116dDEE9F6B43aC78BA3',
-  };
+/** Returns the pinned version, or else the newest. */
+export function versionOf({ version = VERSIONS.at(-1)! }: Pick<Network, 'version'>): Version {
+  check.rule((it) => VERSIONS.includes(it as Version), `one of ${VERSIONS.join(', ')}`)(version, 'version');
+  return version;
 }
 
-function created(code: Hex, ...args: Address[]): Address {
+function addressesOf(mailbox: Address): Record<Version, Addresses> {
+  const router = created(initCode.router, mailbox);
+  const [adapter, orders] = [created(initCode.adapter, router), created(initCode.orders, router)];
+  const bridge = created(initCode.bridge, orders, adapter);
+  const ordersV2 = created(initCode.ordersV2, router, adapter, orders, bridge, bridgeV2CodeHash);
+  const bridgeV2 = getCreate2Address({ from: ordersV2, salt: zeroHash, bytecodeHash: bridgeV2CodeHash });
+  const permit2 = '0x000000000022D473030F116dDEE9F6B43aC78BA3';
+  const shared = { mailbox: getAddress(mailbox), router, adapter, permit2 } as const;
+  return { 1: { ...shared, orders, bridge }, 2: { ...shared, orders: ordersV2, bridge: bridgeV2 } };
+}
+
+function created(code: Hex, ...args: Hex[]): Address {
   return getCreate2Address({ from: deployer, salt: zeroHash, bytecode: concat([code, ...args.map((it) => pad(it))]) });
 }
 

@@ -1,7 +1,8 @@
 import { type Address, type Hex, decodeFunctionData, hexToNumber, isAddressEqual, slice } from 'viem';
 import { WalletError } from './errors.js';
 import { bridgeAbi, crosschainTokenAbi } from './generated.js';
-import { type Network, getAddresses, rollupClient } from './network.js';
+import { type Network, rollupClient } from './network.js';
+import { withBridge } from './versions.js';
 import { kindOf } from './wallet.js';
 
 type Destination = { chainId: number; receiver?: Address };
@@ -10,11 +11,14 @@ type Payment = { chainId: number; user: Address; app: Address; data: Hex; receiv
 /**
  * Refuses an order that pays a smart wallet's address on a rollup where that wallet does not exist. No key belongs to
  * such an address, so the tokens may be lost for good.
+ *
+ * @param isSmart whether the user is known to be a smart wallet, which its first transaction may still have to deploy
  */
-export async function requireReceivers(network: Network, payment: Payment) {
+export async function requireReceivers(network: Network, payment: Payment, isSmart = false) {
   const { chainId: home, user, data, receive } = payment;
   const isContract = async (chainId: number, account: Address) =>
-    await kindOf(rollupClient(network, chainId), account) === 'contract';
+    (isSmart && chainId === home && isAddressEqual(account, user))
+      || await kindOf(rollupClient(network, chainId), account) === 'contract';
   const inCall = destinationsIn(network, payment);
   if (!inCall && !receive && names(data, user) && await isContract(home, user)) {
     throw new WalletError('no-receiver',
@@ -36,7 +40,7 @@ function destinationsIn(network: Network, { user, app, data }: Payment): Destina
       // ERC-7930 layout: a five-byte header, the chain id, a length byte, and the address.
       return [{ chainId: hexToNumber(slice(args[0], 5, -21)), receiver: slice(args[0], -20) }];
     }
-    if (!isAddressEqual(app, getAddresses(network).bridge)) return undefined;
+    if (!withBridge(network, app)) return undefined;
     if (functionName === 'send') return [{ chainId: Number(args[0]), receiver: args[3] }];
     if (functionName === 'sendAndCall') {
       return args[0].calls.some((call) => names(call.data, user)) ? [{ chainId: Number(args[0].chainId) }] : [];

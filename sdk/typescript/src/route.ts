@@ -2,11 +2,14 @@ import {
   type Abi, type Address, BaseError, type Client, type ContractFunctionArgs, type Hex, bytesToBigInt, maxUint256, toHex,
   zeroAddress,
 } from 'viem';
+import { ownerOf } from './account.js';
 import { InvalidInputError } from './errors.js';
 import { bridgeAbi, reserveAbi } from './generated.js';
 import * as check from './input.js';
-import { type Network, getAddresses, rollupClient } from './network.js';
-import { type OrderParameters, executorOf } from './order.js';
+import type { Network, Version } from './network.js';
+import { choosePlan, tokenBetween } from './plan.js';
+import { type OrderParameters, executorOf } from './terms.js';
+import { accountOf, wrapperAt } from './versions.js';
 
 /** What a route's calls need to know. All addresses are on the destination rollup. */
 export type RouteContext = {
@@ -38,14 +41,16 @@ export type RouteParameters = {
   chainId: number;
   /** The token to send, by its address on the client's rollup, and the amount. Omit it to send nothing. */
   spend?: { token: Address; amount: bigint };
-  /** Returns the calls that the user's account makes, in order. */
+  /** Returns the calls that the user's account makes, in order. It may run twice, so it must have no side effects. */
   calls: (context: RouteContext) => readonly RouteCall[];
   /** The token to bring home, by its address on its home rollup. Omit it to leave the proceeds in the account. */
   returnToken?: Address;
   /** The home rollup of `returnToken`; by default the client's. Otherwise the receiver gets a wrapper. */
   returnHome?: number;
-  /** The recipient of `returnToken`; by default the client's account. */
+  /** The recipient of `returnToken`; by default the sender. */
   receiver?: Address;
+  /** Who calls the bridge, such as your contract during a flash loan; by default the client's account. */
+  sender?: Address;
 };
 
 /** A call as the user will sign it. */
@@ -67,17 +72,20 @@ type BridgeArgs = ContractFunctionArgs<typeof bridgeAbi, 'payable', 'sendAndCall
  * token's smallest unit. The first value of its result is the amount that came home, before any fee.
  */
 export type Route = {
+  /** The version of the bridge that the route uses. */
+  version: Version;
   /** The account that makes the calls. */
   account: Address;
   /** The calls, to show to the user before the wallet prompts. */
   steps: RouteStep[];
   /**
-   * Returns the parameters for `quoteOrder` and `sendOrder`. The relayer's fee comes on top of what is spent. With
-   * `feeFromProceeds`, or if nothing is spent, it comes out of `returnToken`, and the minimum counts after it.
+   * Returns the parameters for `quoteOrder`, `sendOrder` and `buildOpenOrder`. The relayer's fee comes on top of what
+   * is spent. With `feeFromProceeds`, or if nothing is spent, it comes out of `returnToken`, and the minimum counts
+   * after it.
    */
   order: (minimum?: bigint, options?: { feeFromProceeds?: boolean }) =>
     OrderParameters<typeof bridgeAbi, 'sendAndCall'>;
-  /** Returns the call for `quoteXt` and `sendXt`. The sender must have approved the bridge to spend the token. */
+  /** Returns the call for `quoteXt` and `sendXt`. The sender must have approved its `to` to spend the token. */
   call: (minimum?: bigint) =>
     { to: Address; abi: typeof bridgeAbi; functionName: 'sendAndCall'; args: BridgeArgs; value: bigint };
 };
@@ -89,6 +97,7 @@ const checkParameters = check.fields({
   returnToken: check.optional(check.address),
   returnHome: check.optional(check.chainId),
   receiver: check.optional(check.address),
+  sender: check.optional(check.address),
 });
 
 const checkExchange = check.fields({
@@ -117,38 +126,27 @@ const checkCalls = check.listOf((given, field) => {
 
 const checkOrderOptions = check.fields({ feeFromProceeds: check.optional(check.boolean) });
 
-export async function getRemoteAccount(client: Client, network: Network): Promise<Address> {
-  const { chainId, user, bridge, rollup } = homeOf(client, network);
-  return rollup.readContract({ ...bridge, functionName: 'accountOf', args: [BigInt(chainId), user] });
-}
-
 export async function buildRoute(client: Client, network: Network, parameters: RouteParameters): Promise<Route> {
   checkParameters(parameters, '');
   if (parameters.returnHome !== undefined) check.address(parameters.returnToken, 'returnToken');
-  const { chainId: own, user, bridge, rollup } = homeOf(client, network);
-  const { chainId, spend = { token: zeroAddress, amount: 0n }, returnToken, returnHome = own } = parameters;
-  const { receiver = user } = parameters;
+  const sender = ownerOf(client, parameters.sender);
+  const { home: own, owner: user } = sender;
+  const { chainId, spend = { token: zeroAddress, amount: 0n }, receiver = user } = parameters;
   if (chainId === own) throw new BaseError(`A route leads to another rollup than the client's, ${chainId}.`);
 
-  /** Finds a token's addresses on the client's rollup and on the destination. */
-  async function tokenAt(home: number, atHome: Address) {
-    if (home !== own && home !== chainId) {
-      throw new BaseError(`The token ${atHome} is at home on ${home}, and this route goes elsewhere.`);
-    }
-    const wrapper = await rollup.readContract({ ...bridge, functionName: 'wrapperOf', args: [BigInt(home), atHome] });
-    return { home, atHome, here: home === own ? atHome : wrapper, there: home === own ? wrapper : atHome };
-  }
-
-  const [input, output, account, executor] = await Promise.all([
-    rollup.readContract({ ...bridge, functionName: 'originOf', args: [spend.token] })
-      .then(([home, atHome]) => (home === 0n ? tokenAt(own, spend.token) : tokenAt(Number(home), atHome))),
-    returnToken && tokenAt(returnHome, returnToken),
-    getRemoteAccount(client, network),
-    executorOf(network, own, user),
-  ]);
+  const spent = await wrapperAt(network, own, spend.token);
   const placeholder = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32))) | 1n << 255n;
-  const given = parameters.calls({ account, token: input.there, amount: placeholder });
-  checkCalls(given, 'calls');
+  const { contracts, input, output, account, given } = await choosePlan(network, sender, chainId, (contracts) => {
+    const { returnToken, returnHome = own } = parameters;
+    const tokenAt = (home: number, atHome: Address) => tokenBetween(own, chainId, { contracts, home, atHome });
+    const input = tokenAt(spent?.home ?? own, spent?.atHome ?? spend.token);
+    const output = returnToken && tokenAt(returnHome, returnToken);
+    const account = accountOf(contracts, own, user);
+    const given = parameters.calls({ account, token: input.there, amount: placeholder });
+    checkCalls(given, 'calls');
+    return { contracts, spent, input, output, account, given };
+  });
+  const executor = await executorOf(network, own, contracts, user);
   const encoded = given.map((call, index) => encode(call, `calls[${index}].`, account, placeholder));
 
   function request(minimum: bigint, to: Address): BridgeArgs {
@@ -169,15 +167,18 @@ export async function buildRoute(client: Client, network: Network, parameters: R
   const abi = [...bridgeAbi, ...ofCalls] as unknown as typeof bridgeAbi;
   const sendAndCall = { abi, functionName: 'sendAndCall' } as const;
   return {
+    version: contracts.version,
     account,
     steps: encoded.map(({ step }) => step),
     order: (minimum = 0n, options = {}) => {
       checkOrderOptions(options, 'options');
-      const { feeFromProceeds = !parameters.spend } = options;
-      if (parameters.spend?.token === zeroAddress) throw new BaseError('An order cannot spend ether. Send an xT.');
+      if (user.toLowerCase() !== client.account?.address.toLowerCase()) {
+        throw new BaseError(`This route is for the sender ${user}, so the client's account cannot order it.`);
+      }
+      const { feeFromProceeds = !parameters.spend && !!output } = options;
       return {
         ...sendAndCall,
-        address: bridge.address,
+        address: contracts.bridge,
         args: request(minimum, feeFromProceeds ? executor : receiver),
         spend: parameters.spend,
         receive: output && { chainId: own, token: output.here, atLeast: minimum, receiver: parameters.receiver },
@@ -186,7 +187,7 @@ export async function buildRoute(client: Client, network: Network, parameters: R
     },
     call: (minimum = 0n) => ({
       ...sendAndCall,
-      to: bridge.address,
+      to: contracts.bridge,
       args: request(minimum, receiver),
       value: spend.token === zeroAddress ? spend.amount : 0n,
     }),
@@ -218,10 +219,4 @@ function encode(given: RouteCall, prefix: string, account: Address, placeholder:
   const amountAt = after.length > 0 ? before.length / 2 - 1 : 0;
   const offered = token ? { token, amount: amount ?? maxUint256 } : { token: zeroAddress, amount: 0n };
   return { step, call: { target: to, ...offered, amountAt, data } };
-}
-
-function homeOf({ account, chain }: Client, network: Network) {
-  if (!account || !chain) throw new BaseError('This action needs a client with an account and a chain.');
-  const bridge = { address: getAddresses(network).bridge, abi: bridgeAbi };
-  return { chainId: chain.id, user: account.address, bridge, rollup: rollupClient(network, chain.id) };
 }

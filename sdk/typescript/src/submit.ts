@@ -76,9 +76,13 @@ function passesSoon(refusal: RequestFailedError): boolean {
  * Adds to an error what the caller needs to find its xT or order, and to resume. The signatures are not enumerable,
  * which keeps them out of logs.
  */
-export function about(error: unknown, { xtId, ...signed }: { xtId?: Hash; xt?: SignedXt; signed?: SignedOrder }) {
+export function about(
+  error: unknown,
+  { xtId, orderId, ...signed }: { xtId?: Hash; orderId?: Hash; xt?: SignedXt; signed?: SignedOrder },
+) {
   if (error instanceof BaseError) {
     if (xtId) Object.assign(error, { xtId });
+    if (orderId) Object.assign(error, { orderId });
     for (const [name, value] of Object.entries(signed)) {
       Object.defineProperty(error, name, { value, enumerable: false, configurable: true });
     }

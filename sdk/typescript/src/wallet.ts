@@ -99,6 +99,6 @@ export function absent(error: unknown): undefined {
   return undefined;
 }
 
-function isOutage(error: unknown): boolean {
+export function isOutage(error: unknown): boolean {
   return error instanceof BaseError && !!error.walk((cause: any) => OUTAGES.includes(cause?.name));
 }

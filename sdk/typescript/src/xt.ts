@@ -12,6 +12,7 @@ import * as check from './input.js';
 import { type Network, getAddresses, rollupClient, timeOf } from './network.js';
 import type { Schemas } from './openapi.js';
 import { about, idOf, submit } from './submit.js';
+import { allVersions, targetOf } from './versions.js';
 
 const MAX_ADDED_LEGS = 8;
 const MAX_VIEWS = 8;
@@ -169,7 +170,8 @@ async function prepare<calls extends readonly unknown[]>(
 ): Promise<{ prepared: PreparedXt; reused: boolean }> {
   checkParameters(parameters, '');
   const given = parameters.calls as readonly any[];
-  const legs = byChain(given.map((call, index) => ownCall(client, call, index)));
+  const legs = byChain(await Promise.all(given.map((call, index) => ownCall(client, call, index))
+    .map(async (call) => ({ ...call, to: call.to && await targetOf(network, { ...call, to: call.to }) }))));
   if (legs.length === 0) throw new BaseError('An xT needs a call.');
   const serveFrom = client.account?.address ?? legs[0][0].from;
   const response = await request(network, simulates ? 'xts/prepare?simulate=true' : 'xts/prepare', {
@@ -395,9 +397,9 @@ function withAddedCalls(network: Network, legs: OwnCall[][], proposed: PreparedL
  * cross-rollup views that are malformed or involve a rollup outside the xT.
  */
 function addedFunction(network: Network, { chainId, to, data }: OwnCall & { to: Address }, chains: number[]): string {
-  const { router, orders } = getAddresses(network);
-  if (!isAddressEqual(to, router)) {
-    const serves = isAddressEqual(to, orders) && decodeFunctionData({ abi: ordersAbi, data }).functionName === 'serve';
+  if (!isAddressEqual(to, getAddresses(network).router)) {
+    const serves = allVersions(network).some(({ orders }) => isAddressEqual(to, orders))
+      && decodeFunctionData({ abi: ordersAbi, data }).functionName === 'serve';
     return serves ? 'serve' : 'unknown';
   }
   const call = decodeFunctionData({ abi: routerAbi, data });

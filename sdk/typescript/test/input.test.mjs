@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { erc20Abi, pad, toFunctionSelector } from 'viem';
-import { getAddresses, superblockActions } from '../dist/index.js';
-import { A, B, abi, addresses, app, id, start } from './network.mjs';
+import { erc20Abi } from 'viem';
+import { devnet, getAddresses, superblockActions } from '../dist/index.js';
+import { A, B, abi, addresses, app, bridgeRollup, id, start } from './network.mjs';
 
 const typo = addresses.permit2.replace(/3$/, '4');
 const call = { to: app, abi, functionName: 'buy', args: [7n] };
@@ -13,6 +13,8 @@ const xt = (more) => (client) => client.sendXt({ calls: [call], ...more });
 const second = (more) => xt({ calls: [call, more] });
 const order = (more) => (client) =>
   client.sendOrder({ address: app, abi, functionName: 'buy', args: [7n], spend, ...more });
+const open = (more) => (client) =>
+  client.buildOpenOrder({ address: app, abi, functionName: 'buy', args: [7n], spend, ...more });
 const route = (more) => (client) => client.buildRoute({ chainId: B, spend, calls: () => [], ...more });
 const step = (more) => route({ calls: () => [more] });
 
@@ -24,6 +26,8 @@ const mistakes = [
   ['calls[1].to', /missing/, second({ abi, functionName: 'buy', args: [7n] })],
   ['calls[1].address', /`to`/, second({ ...call, address: addresses.bridge })],
   ['calls[1].input', /not a known field/, second({ to: app, input: '0x1234' })],
+  ['calls[1].authorizationList', /not a known field/, second({ ...call, authorizationList: [] })],
+  ['authorizationList', /not a known field/, xt({ authorizationList: [] })],
   ['calls[1].data', /`abi`/, second({ ...call, data: '0x1234' })],
   ['calls[1].abi', /missing/, second({ to: app, functionName: 'buy', args: [7n], value: 1n })],
   ['calls[1].data', /hex/, second({ to: app, data: '0xcaf' })],
@@ -47,6 +51,17 @@ const mistakes = [
   ['receive.recipient', /not a known field/, order({ receive: { ...receive, recipient: app } })],
   ['feeFromProceeds', /true or false/, order({ feeFromProceeds: 'false' })],
   ['recieve', /not a known field/, (client) => client.quoteOrder({ ...call, to: undefined, recieve: receive })],
+  ['onchain', /true or false/, (client) => client.quoteOrder({ ...call, to: undefined, address: app, onchain: 1 })],
+  ['onchain', /not a known field/, order({ onchain: true })],
+  ['value', /not a known field/, open({ value: 1n })],
+  ['maxRefundFee', /whole number/, open({ maxRefundFee: 0.1 })],
+  ['hash', /`orderId`/, (client) => client.waitForOpenOrder({ xtId: id(1) })],
+  ['orderId', /64 hex/, (client) => client.waitForOpenOrder({ orderId: app })],
+  ['token', /older bridge/, (client) => client.migrateWrapper({ token: app })],
+  ['amuont', /not a known field/, (client) => client.migrateWrapper({ token: app, amuont: 1n })],
+  ['chainId', /number/, (client) => client.getRemoteAccount({ chainId: 88888n })],
+  ['version', /one of 1, 2/, async () => superblockActions({ ...devnet, version: '1' })],
+  ['sender', /checksum/, route({ sender: typo })],
   ['receiver', /checksum/, route({ receiver: typo })],
   ['spend.amount', /missing/, route({ spend: { token: app } })],
   ['returnToken', /missing/, route({ returnHome: B })],
@@ -63,10 +78,8 @@ const mistakes = [
 ];
 for (const [field, message, act] of mistakes) {
   test(`nothing is signed if ${field} has the mistake ${message}`, async (t) => {
-    const ofOrigin = toFunctionSelector('originOf(address)');
-    const rollup = ({ params: [{ data }] }) =>
-      ({ result: data?.startsWith(ofOrigin) ? pad('0x', { size: 64 }) : pad(app) });
-    const { client, signed } = await start(t, { [`/rpc/${A}`]: rollup });
+    const rollup = bridgeRollup(app);
+    const { client, signed } = await start(t, { [`/rpc/${A}`]: rollup, [`/rpc/${B}`]: rollup });
     await assert.rejects(act(client), { name: 'InvalidInputError', field, shortMessage: message });
     assert.deepEqual(signed, []);
   });

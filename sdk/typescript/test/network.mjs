@@ -1,7 +1,7 @@
 // Plays a network whose responses the test chooses, so that it can be a hostile one.
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { createWalletClient, encodeErrorResult, http, parseAbi } from 'viem';
+import { createWalletClient, encodeErrorResult, http, pad, parseAbi } from 'viem';
 import { privateKeyToAccount } from 'viem/accounts';
 import { defineRollup, devnet, getAddresses, superblockActions } from '../dist/index.js';
 
@@ -28,6 +28,11 @@ export const stream = (events, { end = false } = {}) => (response) => {
   response.write(':connected\n\n' + events.map((event) => `id:${event.id}\ndata:${JSON.stringify(event)}\n\n`).join(''));
   if (end) response.end();
 };
+
+/** Plays a rollup that has the newest bridge, and on which every call returns one address. */
+export const bridgeRollup = (address) => ({ method, params }) => (
+  { result: method === 'eth_call' ? pad(address) : params[0] === addresses.bridge ? '0x60' : '0x' }
+);
 
 /** Gives each response once, and then repeats the last. */
 export const inSequence = (...responses) => () => (responses.length > 1 ? responses.shift() : responses[0]);

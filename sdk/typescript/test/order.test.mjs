@@ -29,7 +29,7 @@ const rollup = (functions, logs = []) => ({ id: number, method, params }) => {
   const results = {
     eth_chainId: `0x${A.toString(16)}`,
     eth_getBlockByNumber: { timestamp: '0x60000000' },
-    eth_getCode: '0x',
+    eth_getCode: params?.[0] === addresses.bridge ? '0x60' : '0x',
     eth_getTransactionReceipt: { status: '0x1', blockNumber: '0x1', logs },
   };
   if (method !== 'eth_call') {
@@ -54,7 +54,7 @@ const included = (logs, logsCut = false) => () => (
 async function relaying(t, functions, more) {
   const routes = {
     relayer: () => terms, 'orders/quote': () => quote,
-    [`/rpc/${A}`]: rollup(functions), orders: () => ({ xtId: id(1) }), ...more,
+    [`/rpc/${A}`]: rollup(functions), [`/rpc/${B}`]: rollup({}), orders: () => ({ xtId: id(1) }), ...more,
   };
   return { routes, ...await start(t, routes, { apiKey: 'secret' }) };
 }
@@ -69,6 +69,7 @@ test('an order needs one signature, names Orders as the spender, and pays the fe
   assert.deepEqual(body, {
     chainId: A,
     user: account.address,
+    spender: addresses.orders,
     permit: { permitted: { token, amount: '105' }, nonce: `${signed[0].message.nonce}`, deadline: '1800000000' },
     order: {
       app,

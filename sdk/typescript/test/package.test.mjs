@@ -39,6 +39,7 @@ test("its types follow the app's ABI and the API's document", () => {
     const price: Promise<bigint> = client.quoteXt({ calls: [{ to: '0x', abi, functionName: 'buy', args: [1n] }] })
       .then(({ results: [first] }) => first);
     client.sendOrder({ address: '0x', abi, functionName: 'buy', args: [1n], spend }).then(client.waitForOrder);
+    client.buildOpenOrder({ address: '0x', abi, functionName: 'buy', args: [1n], spend }).then(client.waitForOpenOrder);
     // @ts-expect-error
     client.sendXt({ calls: [{ to: '0x', abi, functionName: 'buy', args: ['seven'] }] });
     // @ts-expect-error
@@ -52,7 +53,7 @@ test("its types follow the app's ABI and the API's document", () => {
 test('its interfaces compile with solc 0.8.4', () => {
   assert.match(solc.version(), /^0\.8\.4\+/);
   const files = readdirSync(join(folder, 'node_modules/@superblock/sdk/contracts'));
-  assert.deepEqual(files, ['ICallRouter.sol', 'IMailbox.sol', 'ITokenBridge.sol']);
+  assert.deepEqual(files, ['ICallRouter.sol', 'IMailbox.sol', 'IOrders.sol', 'ITokenBridge.sol', 'ITokenBridgeV2.sol']);
   const find = createRequire(join(folder, 'app.js')).resolve;
   const source = (file) => ({ content: readFileSync(find(`@superblock/sdk/contracts/${file}`), 'utf8') });
   const input = {

@@ -9,7 +9,7 @@ import { devnet, getAddresses } from '../dist/index.js';
 const { 1: version } = JSON.parse(readFileSync(new URL('../../../contracts/released.json', import.meta.url), 'utf8'));
 
 test('version 1 of the contracts keeps its addresses', () => {
-  assert.deepEqual(getAddresses(devnet), {
+  assert.deepEqual(getAddresses({ ...devnet, version: 1 }), {
     ...version.devnet.addresses,
     permit2: '0x000000000022D473030F116dDEE9F6B43aC78BA3',
   });

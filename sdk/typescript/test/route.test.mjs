@@ -1,18 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeErrorResult, encodeFunctionData, maxUint256, pad, toFunctionSelector, zeroAddress } from 'viem';
+import { encodeErrorResult, encodeFunctionData, maxUint256, zeroAddress } from 'viem';
 import { XtFailedError, bridgeAbi } from '../dist/index.js';
-import { A, B, abi, account, app, seatTaken, start } from './network.mjs';
+import { A, B, abi, account, app, bridgeRollup, seatTaken, start } from './network.mjs';
 
 const token = `0x${'70'.repeat(20)}`;
 const remote = `0x${'77'.repeat(20)}`;
 
-/** Builds a route on a rollup where the token is at home, and where every other query returns one address. */
+/** Builds a route on a rollup where the token is at home, and where every call returns one address. */
 async function routeOf(t, calls, more) {
-  const ofOrigin = toFunctionSelector('originOf(address)');
-  const rollup = ({ params: [{ data }] }) =>
-    ({ result: data.startsWith(ofOrigin) ? pad('0x', { size: 64 }) : pad(remote) });
-  const { client } = await start(t, { [`/rpc/${A}`]: rollup });
+  const { client } = await start(t, { [`/rpc/${A}`]: bridgeRollup(remote), [`/rpc/${B}`]: bridgeRollup(remote) });
   return client.buildRoute({ chainId: B, spend: { token, amount: 5n }, calls, ...more });
 }
 
@@ -61,4 +58,11 @@ test("an order that spends nothing has the proceeds paid to the user's executor,
   assert.deepEqual([route.order(1n).feeFromProceeds, route.order(1n).args[0].receiver], [true, remote]);
   assert.equal(route.call(1n).args[0].receiver, account.address);
   assert.throws(() => route.order(), /needs a minimum/);
+});
+
+test('a route that neither spends nor returns a token says how to pay for its order', async (t) => {
+  const { client } = await start(t, { [`/rpc/${A}`]: bridgeRollup(remote), [`/rpc/${B}`]: bridgeRollup(remote) });
+  const route = await client.buildRoute({ chainId: B, calls: () => [buy(7n)] });
+
+  await assert.rejects(client.quoteOrder(route.order()), /pays its fee in a token. Name it as `spend: { token }`/);
 });

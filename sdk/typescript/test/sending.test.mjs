@@ -98,7 +98,11 @@ test('a broken xT is not reported as one without effect', async (t) => {
 const hostile = 'a\u001b[2J\u009b\r\u202eb';
 const revertData = encodeErrorResult({ abi: parseAbi(['error Error(string)']), args: [hostile] });
 const simulation = (reason) => [{ 'xts/simulate': () => ({ reason }) }, (client) => client.simulateXt({ xt })];
-const rpcError = (error) => [{ [`/rpc/${A}`]: () => ({ error }) }, (client) => client.getRemoteAccount()];
+const rpcError = (error) => {
+  const rollup = ({ method }) => (method === 'eth_call' ? { error } : { result: '0x60' });
+  const route = (client) => client.buildRoute({ chainId: B, calls: () => [] });
+  return [{ [`/rpc/${A}`]: rollup, [`/rpc/${B}`]: rollup }, route];
+};
 for (const [name, [routes, act]] of Object.entries({
   'a revert string': simulation({ chains: [B], revertData }),
   'a summary': simulation({ summary: hostile }),

@@ -1,70 +1,20 @@
 // Signs orders with odd wallets and tokens, and runs them through the real Orders and Permit2 on anvil.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { readFileSync, readdirSync } from 'node:fs';
-import { createInterface } from 'node:readline';
-import { after, test } from 'node:test';
-import solc from 'solc';
+import { test } from 'node:test';
 import {
-  concat, createTestClient, createWalletClient, custom, domainSeparator, encodeFunctionData, erc20Abi, hashTypedData,
-  http, pad, parseEther, parseSignature, publicActions, serializeCompactSignature, serializeErc6492Signature,
-  signatureToCompactSignature, slice, toHex, walletActions, zeroHash,
+  concat, createWalletClient, custom, domainSeparator, encodeFunctionData, erc20Abi, hashTypedData, pad, parseEther,
+  parseSignature, serializeCompactSignature, serializeErc6492Signature, signatureToCompactSignature, slice, toHex,
 } from 'viem';
-import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts';
-import { deployer, initCode } from '../dist/generated.js';
-import { bridgeAbi, crosschainTokenAbi, defineRollup, ordersAbi, superblockActions } from '../dist/index.js';
+import { bridgeAbi, crosschainTokenAbi, defineRollup, superblockActions } from '../dist/index.js';
+import { a, abi, b, deployVersion, forwardTo, install, newKey, send, sender, write } from './anvil.mjs';
 import { A, B, addresses, app, id, start } from './network.mjs';
 
-const FOUNDRY = '../../contracts/node_modules/@foundry-rs';
 const ORDER = 'PermitWitnessTransferFrom';
-const newKey = () => privateKeyToAccount(generatePrivateKey());
-const sender = newKey().address;
 
-async function anvil(chainId) {
-  const program = `${FOUNDRY}/${readdirSync(FOUNDRY).find((name) => name.startsWith('anvil'))}/bin/anvil`;
-  const child = spawn(program, ['--port=0', `--chain-id=${chainId}`, '--accounts=1', '--auto-impersonate']);
-  process.on('exit', () => child.kill());
-  const host = await new Promise((listening, failed) => {
-    child.on('error', failed).on('exit', failed);
-    createInterface(child.stdout).on('line', (line) => line.startsWith('Listening') && listening(line.split(' ')[2]));
-  });
-  return createTestClient({ mode: 'anvil', account: sender, transport: http(`http://${host}`), pollingInterval: 10 })
-    .extend(publicActions).extend(walletActions).extend(() => ({ stop: () => child.kill() }));
-}
-
-const [a, b] = await Promise.all([A, B].map(anvil));
-const { Models: models } = JSON.parse(solc.compile(JSON.stringify({
-  language: 'Solidity',
-  sources: { Models: { content: readFileSync('test/Models.sol', 'utf8') } },
-  settings: { outputSelection: { '*': { '*': ['abi', 'evm.deployedBytecode.object'] } } },
-}))).contracts;
-const abi = [...models.Erc2612.abi, ...models.Dai.abi, ...models.Wallet.abi, ...ordersAbi];
-const install = (model, address, rollup = a) =>
-  rollup.setCode({ address, bytecode: `0x${models[model].evm.deployedBytecode.object}` });
-
-async function send(transaction) {
-  const hash = await a.sendTransaction({ ...transaction, chain: null, gas: 5_000_000n });
-  assert.equal((await a.waitForTransactionReceipt({ hash, checkReplacement: false })).status, 'success');
-  return hash;
-}
-const write = (to, functionName, ...args) => send({ to, data: encodeFunctionData({ abi, functionName, args }) });
 const approve = (account, to, value) =>
   send({ account, to, data: encodeFunctionData({ abi, functionName: 'approve', args: [addresses.permit2, value] }) });
 
-await a.setBalance({ address: sender, value: parseEther('100') });
-await a.setCode({
-  address: addresses.permit2,
-  bytecode: readFileSync('../../libs/contract-bindings/src/main/resources/external/Permit2.hex', 'utf8'),
-});
-await send({ to: deployer, data: concat([zeroHash, initCode.router, pad(addresses.mailbox)]) });
-await send({ to: deployer, data: concat([zeroHash, initCode.orders, pad(addresses.router)]) });
-after(() => [a, b].forEach((rollup) => rollup.stop()));
-
-const forwardTo = (rollup) => (body) => async (response) => {
-  const headers = { 'Content-Type': 'application/json' };
-  const reply = fetch(rollup.transport.url, { method: 'POST', headers, body: JSON.stringify(body) });
-  response.writeHead(200, headers).end(await reply.then((it) => it.text()).catch(() => ''));
-};
+await Promise.all([a, b].map((rollup) => deployVersion(2, rollup)));
 
 /** Makes a user with 1,000 of a new token, and a browser wallet whose `signs` and `sends` a test may replace. */
 async function newUser(t, model, { domain = { version: '1', chainId: A }, ether = '1' } = {}) {

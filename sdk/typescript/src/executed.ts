@@ -1,0 +1,44 @@
+// Finds an order's `OrderExecuted` event in an xT, which proves that the xT has run this order.
+import { type Address, type Hex, type Log, isAddress, isAddressEqual, parseEventLogs } from 'viem';
+import { BadResponseError } from './errors.js';
+import { type CommittedXt, waitForXt } from './follow.js';
+import { ordersAbi } from './generated.js';
+import { type Network, rollupClient } from './network.js';
+
+/** The xT in which an order has run. */
+export type CommittedOrder = CommittedXt & {
+  /** The return data of the contract function that the order called, for `decodeFunctionResult`. */
+  returned: Hex;
+};
+
+/** Identifies an order's event. `nonce` is Permit2's or the order's ID, and one of `spenders` must emit the event. */
+export type Execution = { chainId: number; user: Address; nonce: bigint; spenders: Address[] };
+
+/**
+ * Reads an order's return data from its event. Throws if the xT has no such event, which means that the relayer
+ * reported an unrelated xT.
+ */
+export async function returnedBy(network: Network, execution: Execution, xt: CommittedXt, signal: AbortSignal) {
+  const { chainId } = execution;
+  for (const { hash, logs, logsCut } of xt.results.find((leg) => leg.chainId === chainId)?.transactions ?? []) {
+    let returned = returnedIn(logs, execution);
+    if (!returned && logsCut) {
+      await waitForXt(network, { xtId: xt.xtId, signal });
+      const receipt = await rollupClient(network, chainId).waitForTransactionReceipt({ hash });
+      returned = returnedIn(receipt.logs, execution);
+    }
+    if (returned) return returned;
+  }
+  throw new BadResponseError(`The relayer named the xT ${xt.xtId}, which does not hold your order.`);
+}
+
+/** Returns an order's return data, if its event is among the logs. */
+export function returnedIn(all: Log[], { user, nonce, spenders }: Execution): Hex | undefined {
+  const logs = all.filter(({ address }) => spenders.some((spender) => isSame(address, spender)));
+  return parseEventLogs({ abi: ordersAbi, eventName: 'OrderExecuted', args: { user, nonce }, logs }).at(0)?.args.result;
+}
+
+/** Compares a value from a response with an address. */
+export function isSame(value: unknown, address: Address): boolean {
+  return typeof value === 'string' && isAddress(value, { strict: false }) && isAddressEqual(value, address);
+}
