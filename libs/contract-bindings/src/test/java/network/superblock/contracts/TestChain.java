@@ -120,6 +120,16 @@ final class TestChain implements AutoCloseable {
     return new BlockNumber(rpc.height()).next();
   }
 
+  /** Returns the last block's timestamp. */
+  long time() {
+    return rpc.time().getEpochSecond();
+  }
+
+  /** Sets the next block's timestamp. */
+  void skipTo(long time) {
+    rpc.call("evm_setNextBlockTimestamp", time);
+  }
+
   /** The state now, for {@link #revertTo}. */
   String snapshot() {
     return rpc.call("evm_snapshot").stringValue();
