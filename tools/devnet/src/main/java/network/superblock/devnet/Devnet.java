@@ -1,5 +1,7 @@
 package network.superblock.devnet;
 
+import static java.util.Objects.requireNonNull;
+
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collections;
@@ -7,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.DevnetOptions.Hosting;
 import network.superblock.devnet.demo.DemoSigner;
 import network.superblock.devnet.infrastructure.Chains;
@@ -21,6 +24,7 @@ import network.superblock.devnet.service.ServiceHost;
 import network.superblock.devnet.service.ServiceProcess;
 import network.superblock.devnet.service.ServiceRunner;
 import network.superblock.devnet.service.SharedJvm;
+import network.superblock.devnet.setup.ContractUpgrade;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.embedded.opstack.OpChain;
@@ -86,6 +90,16 @@ public final class Devnet implements AutoCloseable {
     // sync.
     var members = conducted.map(ConductedRollup::sequencers).orElse(List.of());
     services.awaitInSync(all.stream().filter(it -> !members.contains(it)).toList());
+    if (options.upgradesContracts) {
+      upgradeContracts(progress);
+    }
+  }
+
+  private void upgradeContracts(Consumer<String> progress) {
+    for (var on : chains().rollups()) {
+      var sequencer = requireNonNull(endpoints.sequencers().get(on.rollup().chain()));
+      ContractUpgrade.run(new NodeClient(on.node().rpc()), new NodeClient(sequencer), progress);
+    }
   }
 
   /**

@@ -56,6 +56,7 @@ public final class DevnetOptions {
   boolean underConductor;
   Optional<URI> traces = Optional.empty();
   boolean debugging;
+  boolean upgradesContracts = true;
   Optional<Path> artifacts = Optional.empty();
 
   private DevnetOptions(Path data) {
@@ -86,6 +87,12 @@ public final class DevnetOptions {
   /** Runs the first rollup, a new OP Stack chain, with three sequencers under op-conductor. */
   public DevnetOptions underConductor() {
     underConductor = true;
+    return this;
+  }
+
+  /** Leaves the contracts of an earlier release's network as they are, for {@code rollup join}. */
+  public DevnetOptions keepingContracts() {
+    upgradesContracts = false;
     return this;
   }
 

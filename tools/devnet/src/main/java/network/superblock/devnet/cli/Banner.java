@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.CallRouterContract;
-import network.superblock.contracts.OrdersContract;
 import network.superblock.devnet.Endpoints;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
@@ -22,9 +22,22 @@ final class Banner {
 
   private Banner() {}
 
-  /** Prints the devnet's addresses as shell commands, and saves those in {@code envFile}. */
-  static void print(Endpoints endpoints, Path envFile, Terminal out) {
-    var exports = exports(endpoints);
+  /**
+   * Prints the devnet's addresses as shell commands, and saves those in {@code envFile}.
+   *
+   * @param versions the app contracts that the rollups have, oldest first
+   */
+  static void print(Endpoints endpoints, List<AppContracts> versions, Path envFile, Terminal out) {
+    // The plain names keep meaning the contracts that the network was created with, because its
+    // wrappers and its reserve belong to those.
+    var exports = new ArrayList<>(exports(endpoints, versions.getFirst()));
+    for (var added : versions.subList(1, versions.size())) {
+      exports.add(
+          "# Added by an upgrade. BRIDGE, ORDERS and ETHER_RESERVE above belong to version "
+              + versions.getFirst().version());
+      exports.add(export("BRIDGE_V" + added.version(), added.bridge()));
+      exports.add(export("ORDERS_V" + added.version(), added.orders()));
+    }
     try {
       Files.write(envFile, exports);
     } catch (IOException e) {
@@ -44,7 +57,7 @@ final class Banner {
     out.line("");
   }
 
-  private static List<String> exports(Endpoints endpoints) {
+  private static List<String> exports(Endpoints endpoints, AppContracts contracts) {
     var l1 = ChainSetup.ON_L1;
     var l2 = ChainSetup.ON_ROLLUPS;
     return List.of(
@@ -56,9 +69,9 @@ final class Banner {
         export("KEY", USER.privateKey()),
         "# Contracts on every rollup",
         export("GOLD", l2.token()),
-        export("BRIDGE", BridgeContract.address(l2.mailbox())),
+        export("BRIDGE", contracts.bridge()),
         export("ROUTER", CallRouterContract.address(l2.mailbox())),
-        export("ORDERS", OrdersContract.address(l2.mailbox())),
+        export("ORDERS", contracts.orders()),
         export("MAILBOX", l2.mailbox()),
         export("PING_PONG", l2.pingPong()),
         export("ETHER_RESERVE", EtherReserve.ADDRESS),

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import network.superblock.client.ApiException;
 import network.superblock.client.XtException;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
@@ -26,6 +27,7 @@ import network.superblock.devnet.network.NetworkFacts;
 import network.superblock.devnet.network.NetworkFile;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ContractUpgrade;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.service.clock.WallClock;
@@ -197,7 +199,9 @@ final class DevnetCommand implements Callable<Integer> {
     if (verbose && devnet.facts().clients().contains(RollupClient.ANVIL)) {
       terminal.say("rollups on anvil have no verifying client, so the registry waives it for them");
     }
-    Banner.print(devnet.endpoints(), data.resolve("env"), terminal);
+    var first = new NodeClient(devnet.chains().rollups().getFirst().node().rpc());
+    Banner.print(
+        devnet.endpoints(), ContractUpgrade.versionsOn(first), data.resolve("env"), terminal);
   }
 
   private DevnetOptions options() {
