@@ -289,7 +289,7 @@ step "6 helm install" release
 forward "$namespace" svc/superblock-console 28080:8080
 step "7 reach the console" await 60 request "$SUPERBLOCK_URL/api/v1/slots/current"
 step "  doctor says that no rollup is registered" refused 'has no active rollup' ./superblock doctor
-step "8 join two rollups" ./superblock rollup join --network "$net"
+step "8 join two rollups" ./superblock rollup join --network "$net" --ether-per-hour 100
 step "9 helm test: an xT is final" helm test superblock --logs --timeout 10m
 step "  send an xT" send_xt
 step "  start traffic" start_traffic

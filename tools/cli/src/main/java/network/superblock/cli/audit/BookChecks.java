@@ -15,13 +15,16 @@ import network.superblock.cli.audit.domain.Observation;
 import network.superblock.cli.audit.domain.Observation.Kind;
 import network.superblock.cli.clock.ThisMachine;
 import network.superblock.cli.command.BridgeBooks;
+import network.superblock.cli.command.RollupBridges;
+import network.superblock.contracts.AppContracts;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.settlement.ChainPair;
 
 /**
  * Checks that the tokens locked in one rollup's bridge equal the wrapped tokens minted for them on
- * the other rollup. Not thread-safe.
+ * the other rollup. Each version of the bridge backs only its own wrappers, so each is compared
+ * alone. Not thread-safe.
  */
 final class BookChecks {
 
@@ -102,16 +105,22 @@ final class BookChecks {
     var tips = new TreeMap<ChainId, Long>();
     readers.forEach((chain, reader) -> tips.put(chain, reader.read()));
     var comparable = auditor.comparableBlocks(pair, tips, times);
-    var one = side(pair.first(), pair.second(), readers, comparable.orElse(tips));
-    var other = side(pair.second(), pair.first(), readers, comparable.orElse(tips));
-    var found = new ArrayList<>(compare(one, other));
-    found.addAll(compare(other, one));
+    var blocks = comparable.orElse(tips);
+    var found = new ArrayList<Observation>();
+    var isComplete = true;
+    for (var version : requireNonNull(readers.get(pair.first())).versions()) {
+      var one = side(version, pair.first(), pair.second(), readers, blocks);
+      var other = side(version, pair.second(), pair.first(), readers, blocks);
+      found.addAll(compare(version, one, other));
+      found.addAll(compare(version, other, one));
+      isComplete &= one.read().isComplete() && other.read().isComplete();
+    }
     if (comparable.isEmpty()) {
       found.replaceAll(it ->
           new Observation(Kind.BEHIND, it.text() + " An xT that is under way may change that."));
       found.addAll(knownDeficits(pair));
     }
-    if (!one.read().isComplete() || !other.read().isComplete()) {
+    if (!isComplete) {
       found.add(
           new Observation(
               Kind.UNCHECKED_TOKENS,
@@ -122,12 +131,14 @@ final class BookChecks {
   }
 
   private Side side(
+      AppContracts version,
       ChainId chain,
       ChainId peer,
       SortedMap<ChainId, RollupReader> readers,
       SortedMap<ChainId, Long> blocks) {
     var read =
-        requireNonNull(readers.get(chain)).books(peer, requireNonNull(blocks.get(chain)), only);
+        requireNonNull(readers.get(chain))
+            .books(version, peer, requireNonNull(blocks.get(chain)), only);
     for (var book : read.books()) {
       if (book.isWrapper() && only.contains(book.token())) {
         throw new NodeReadException(
@@ -141,7 +152,8 @@ final class BookChecks {
    * Reports each token whose locked amount on its home rollup differs from its wrapped supply on
    * the other rollup.
    */
-  private static List<Observation> compare(Side home, Side away) {
+  private static List<Observation> compare(AppContracts version, Side home, Side away) {
+    var towards = away.chain() + RollupBridges.inVersion(version);
     var deficits = home.read().deficitsTowards(away.read());
     var found = new ArrayList<Observation>();
     for (var kind : List.of(Kind.DEFICIT, Kind.SURPLUS)) {
@@ -155,7 +167,7 @@ final class BookChecks {
               new Observation(
                   kind,
                   "Token %s of rollup %s has a %s of %d towards rollup %s."
-                      .formatted(token, home.chain(), kind.label(), size, away.chain())));
+                      .formatted(token, home.chain(), kind.label(), size, towards)));
         }
       }
       if (count > MAX_LINES) {
@@ -163,8 +175,7 @@ final class BookChecks {
             new Observation(
                 kind,
                 "%d more tokens of rollup %s have a %s towards rollup %s. %s"
-                    .formatted(
-                        count - MAX_LINES, home.chain(), kind.label(), away.chain(), NARROW)));
+                    .formatted(count - MAX_LINES, home.chain(), kind.label(), towards, NARROW)));
       }
     }
     return found;

@@ -12,7 +12,7 @@ import network.superblock.cli.audit.UntrustedNode.Block;
 import network.superblock.cli.audit.domain.Auditor;
 import network.superblock.cli.clock.ThisMachine;
 import network.superblock.cli.command.BridgeBooks;
-import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.ethereum.Address;
@@ -166,15 +166,19 @@ final class RollupReader {
         "shows logs that do not lead to the mailbox's roots. Use a node that has all logs since the rollup joined.");
   }
 
-  /** Reads the bridge's token balances at a recent rollup block that the audit has checked. */
-  BridgeBooks books(ChainId peer, long number, List<Address> only) {
-    var address = BridgeContract.address(mailbox);
+  /** Lists the versions of the bridge that the rollup may have. */
+  List<AppContracts> versions() {
+    return AppContracts.all(mailbox);
+  }
+
+  /** Reads a bridge's token balances at a recent rollup block that the audit has checked. */
+  BridgeBooks books(AppContracts version, ChainId peer, long number, List<Address> only) {
     var block = node.block(number);
     var bridge =
         new BridgeBooks.Bridge() {
           @Override
           public <R> R read(ContractCall<R> function) {
-            return node.read(address, function, block);
+            return node.read(version.bridge(), function, block);
           }
         };
     var books = BridgeBooks.read(bridge, peer, only);

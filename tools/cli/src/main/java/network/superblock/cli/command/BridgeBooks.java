@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import network.superblock.cli.clock.ThisMachine;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.BridgeContract.Book;
 import network.superblock.contracts.ContractCall;
@@ -32,24 +33,27 @@ public record BridgeBooks(List<Book> books, boolean isComplete) {
   public interface Bridge {
     <R> R read(ContractCall<R> function);
 
-    /** Returns the bridge that belongs to a mailbox, at a node's latest block. */
-    static Bridge on(NodeClient node, Address mailbox) {
-      var address = BridgeContract.address(mailbox);
+    /** Returns one version of the bridge, at a node's latest block. */
+    static Bridge on(NodeClient node, AppContracts version) {
       return new Bridge() {
         @Override
         public <R> R read(ContractCall<R> function) {
-          return node.read(address, function);
+          return node.read(version.bridge(), function);
         }
       };
     }
   }
 
   /**
-   * Reads how much of each token a bridge has locked for, or minted from, one other rollup.
+   * Reads how much of each token a bridge has locked for, or minted from, one other rollup. A
+   * bridge that is not deployed has no tokens.
    *
    * @param only the tokens to read, by their original addresses; empty for all
    */
   public static BridgeBooks read(Bridge bridge, ChainId peer, List<Address> only) {
+    if (!only.isEmpty() && !bridge.read(BridgeContract.isDeployed())) {
+      return new BridgeBooks(List.of(), true);
+    }
     var books = new ArrayList<Book>();
     for (var token : only) {
       books.add(bridge.read(BridgeContract.bookOf(peer, token)));

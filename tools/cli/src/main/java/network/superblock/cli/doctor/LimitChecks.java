@@ -1,5 +1,7 @@
 package network.superblock.cli.doctor;
 
+import static network.superblock.cli.command.RollupBridges.inVersion;
+
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +14,9 @@ import network.superblock.cli.command.BridgeBooks;
 import network.superblock.cli.command.Finding;
 import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.RefusedException;
+import network.superblock.cli.command.RollupBridges;
 import network.superblock.cli.command.UnreachableException;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.BridgeContract.Book;
 import network.superblock.contracts.node.NodeClient;
@@ -21,7 +25,8 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 
 /**
- * Warns about bridge tokens that have no hourly withdrawal limit, or whose limit is about to rise.
+ * Warns about a rollup that lacks the newest bridge, and about tokens whose hourly limit is not
+ * chosen, is absent, or is about to rise.
  */
 final class LimitChecks {
 
@@ -30,14 +35,15 @@ final class LimitChecks {
   private static final String NARROW = "name the tokens that matter with --token";
 
   private final RollupReport rollup;
-  private final BridgeBooks.Bridge bridge;
+  private final NodeClient node;
+  private final List<Finding> unchosen = new ArrayList<>();
   private final List<Finding> raises = new ArrayList<>();
   private final List<Finding> unlimited = new ArrayList<>();
   private boolean hasMore;
 
   private LimitChecks(RollupReport rollup, NodeClient node) {
     this.rollup = rollup;
-    this.bridge = BridgeBooks.Bridge.on(node, rollup.mailbox());
+    this.node = node;
   }
 
   /**
@@ -82,11 +88,22 @@ final class LimitChecks {
   private List<Finding> check(List<ChainId> peers, List<Address> only) {
     var findings = new ArrayList<Finding>();
     try {
+      var bridges = RollupBridges.on(node, rollup.mailbox());
+      if (bridges.newest().isEmpty()) {
+        findings.add(
+            warning(
+                "lacks version %d of the contracts"
+                    .formatted(AppContracts.newest(rollup.mailbox()).version()),
+                "its admin runs superblock rollup join again; see docs/operators/upgrade.md, New contracts"));
+      } else if (!bridges.hasEtherLimit()) {
+        findings.add(
+            warning(
+                "has no choice of an hourly limit for ether",
+                "its admin runs superblock rollup limit --ether-per-hour <ether>"));
+      }
       for (var peer : peers) {
         if (!peer.equals(rollup.chainId())) {
-          var read = BridgeBooks.read(bridge, peer, only);
-          hasMore |= !read.isComplete();
-          read.books().forEach(book -> checkBook(peer, book));
+          checkPeer(bridges, peer, only);
         }
       }
     } catch (NodeException e) {
@@ -94,6 +111,7 @@ final class LimitChecks {
           warning("cannot be read at /rpc/" + rollup.chainId(), String.valueOf(e.getMessage())));
     }
     findings.addAll(raises);
+    findings.addAll(unchosen);
     findings.addAll(unlimited);
     if (hasMore) {
       findings.add(warning("has more tokens than the doctor shows", NARROW));
@@ -106,15 +124,38 @@ final class LimitChecks {
     return findings;
   }
 
-  private void checkBook(ChainId peer, Book book) {
+  private void checkPeer(RollupBridges bridges, ChainId peer, List<Address> only) {
+    for (var version : bridges.deployed()) {
+      var read = bridges.books(version, peer, only);
+      hasMore |= !read.isComplete();
+      read.books().forEach(book -> checkBook(version, peer, book));
+      bridges
+          .carriedWithoutLimit(peer, version, read)
+          .limit(MAX_LINES + 1)
+          .forEach(token ->
+              add(
+                  unchosen,
+                  "carries token %s of rollup %s%s, but the newest version refuses it for rollup %s"
+                      .formatted(token.address(), token.home(), inVersion(version), peer),
+                  "its admin chooses a limit with superblock rollup limit --token %s --home %s --partner %s --per-hour <amount>"
+                      .formatted(token.address(), token.home(), peer)));
+    }
+  }
+
+  private void checkBook(AppContracts version, ChainId peer, Book book) {
     var command =
         "superblock rollup limit --partner %s --token %s --per-hour".formatted(peer, book.token());
     book.raise()
         .ifPresent(raise ->
             add(
                 raises,
-                "raises the hourly limit of token %s from rollup %s to %s at %s"
-                    .formatted(book.token(), peer, BridgeBooks.textOf(raise.limit()), raise.at()),
+                "raises the hourly limit of token %s from rollup %s to %s at %s%s"
+                    .formatted(
+                        book.token(),
+                        peer,
+                        BridgeBooks.textOf(raise.limit()),
+                        raise.at(),
+                        inVersion(version)),
                 "if its admin did not request that, the key is stolen; %s %d cancels it"
                     .formatted(command, book.limit())));
     if (book.amount().signum() > 0 && book.limit().equals(BridgeContract.NO_LIMIT)) {
@@ -124,7 +165,9 @@ final class LimitChecks {
               : "locks %d of token %s for rollup %s";
       add(
           unlimited,
-          held.formatted(book.amount(), book.token(), peer) + " without an hourly limit",
+          held.formatted(book.amount(), book.token(), peer)
+              + " without an hourly limit"
+              + inVersion(version),
           "if the token has value, its rollup's admin runs %s <amount>".formatted(command));
     }
   }

@@ -219,7 +219,7 @@ public final class InitCommand implements Callable<Integer> {
             + folder.file("values.yaml"));
     if (!settings.rollups().isEmpty()) {
       output.say("next", "kubectl port-forward svc/superblock-console 8080 &");
-      output.say("next", "superblock rollup join --network " + root);
+      output.say("next", "superblock rollup join --network " + root + " --ether-per-hour <ether>");
     }
     return Exit.OK;
   }

@@ -1,30 +1,22 @@
 package network.superblock.cli.rollup;
 
 import java.math.BigInteger;
-import java.net.URI;
+import java.util.List;
+import java.util.stream.Stream;
 import network.superblock.api.slot.RollupReport;
 import network.superblock.cli.command.NetworkOption;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options that select a token in one rollup's bridge. */
+/** The options that find a rollup's bridges and its partners. */
 final class BridgeOptions {
-
-  @Option(
-      names = "--token",
-      required = true,
-      paramLabel = "<address>",
-      description = "its address on the rollup of --node; the zero address for ether")
-  private Address token = Address.ZERO;
-
-  @Option(names = "--node", required = true, description = "the rollup's JSON-RPC")
-  private URI url = URI.create("");
 
   @Option(
       names = "--mailbox",
@@ -45,12 +37,27 @@ final class BridgeOptions {
     }
   }
 
-  Address token() {
-    return token;
+  /**
+   * Lists the network's rollups. One that has left may still have funds in its partners' bridges.
+   */
+  List<ChainId> registeredRollups() {
+    return rollups().map(RollupReport::chainId).toList();
   }
 
-  NodeClient node() {
-    return new NodeClient("the rollup", "--node", url);
+  List<ChainId> activeRollups() {
+    return rollups().filter(RollupReport::active).map(RollupReport::chainId).toList();
+  }
+
+  private Stream<RollupReport> rollups() {
+    return network
+        .service("slot-service")
+        .call(client -> client.slots().registry())
+        .rollups()
+        .stream();
+  }
+
+  NodeClient nodeOf(ChainId chain) {
+    return RollupCommand.nodeOf(chain, network);
   }
 
   Address mailboxAt(NodeClient node) {

@@ -1,10 +1,14 @@
 package network.superblock.cli.rollup;
 
+import static network.superblock.cli.command.RollupBridges.inVersion;
+
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import network.superblock.cli.command.BridgeBooks;
 import network.superblock.cli.command.RefusedException;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
@@ -14,7 +18,7 @@ import network.superblock.ethereum.ChainId;
 /** Refuses the commands that would strand users' funds in the bridge, and lists those funds. */
 final class BridgedFunds {
 
-  /** One rollup's bridge, and the node through which it is read. */
+  /** One rollup's bridges, and the node through which they are read. */
   record Side(ChainId chain, Address mailbox, NodeClient node) {}
 
   private BridgedFunds() {}
@@ -26,12 +30,15 @@ final class BridgedFunds {
   static void requireNoneWith(ChainId leaving, List<Side> partners) {
     var findings = new ArrayList<String>();
     for (var partner : partners) {
-      for (var book : read(partner, leaving, findings).books()) {
-        if (book.amount().signum() > 0) {
-          var home = book.isWrapper() ? leaving : partner.chain();
-          var away = book.isWrapper() ? partner.chain() : leaving;
-          findings.add(
-              "Rollup %s has locked %s for rollup %s.".formatted(home, amountOf(book), away));
+      for (var version : AppContracts.all(partner.mailbox())) {
+        for (var book : read(partner, version, leaving, findings).books()) {
+          if (book.amount().signum() > 0) {
+            var home = book.isWrapper() ? leaving : partner.chain();
+            var away = book.isWrapper() ? partner.chain() : leaving;
+            findings.add(
+                "Rollup %s has locked %s for rollup %s%s."
+                    .formatted(home, amountOf(book), away, inVersion(version)));
+          }
         }
       }
     }
@@ -44,10 +51,12 @@ final class BridgedFunds {
   /** Throws unless both bridges have locked enough for the wrappers that the other has minted. */
   static void requireNoDeficit(Side one, Side other) {
     var findings = new ArrayList<String>();
-    var first = read(one, other.chain(), findings);
-    var second = read(other, one.chain(), findings);
-    findings.addAll(deficits(one.chain(), first, other.chain(), second));
-    findings.addAll(deficits(other.chain(), second, one.chain(), first));
+    for (var version : AppContracts.all(one.mailbox())) {
+      var first = read(one, version, other.chain(), findings);
+      var second = read(other, version, one.chain(), findings);
+      findings.addAll(deficits(version, one.chain(), first, other.chain(), second));
+      findings.addAll(deficits(version, other.chain(), second, one.chain(), first));
+    }
     refuseAny(
         findings,
         "if the pair resumes with a deficit, the last users to bridge home lose their funds",
@@ -55,19 +64,20 @@ final class BridgedFunds {
   }
 
   private static List<String> deficits(
-      ChainId home, BridgeBooks locked, ChainId away, BridgeBooks wrapped) {
+      AppContracts version, ChainId home, BridgeBooks locked, ChainId away, BridgeBooks wrapped) {
     return locked.deficitsTowards(wrapped).entrySet().stream()
         .filter(deficit -> deficit.getValue().signum() > 0)
         .map(deficit ->
-            "Token %s of rollup %s has a deficit of %d towards rollup %s."
-                .formatted(deficit.getKey(), home, deficit.getValue(), away))
+            "Token %s of rollup %s has a deficit of %d towards rollup %s%s."
+                .formatted(deficit.getKey(), home, deficit.getValue(), away, inVersion(version)))
         .toList();
   }
 
   /** Reads a bridge's balances for one peer, and adds a finding if some of them remain unknown. */
-  private static BridgeBooks read(Side side, ChainId peer, List<String> findings) {
+  private static BridgeBooks read(
+      Side side, AppContracts version, ChainId peer, List<String> findings) {
     try {
-      var bridge = BridgeBooks.Bridge.on(side.node(), side.mailbox());
+      var bridge = BridgeBooks.Bridge.on(side.node(), version);
       var books = BridgeBooks.read(bridge, peer, List.of());
       if (!books.isComplete()) {
         findings.add(
@@ -93,7 +103,7 @@ final class BridgedFunds {
     if (!findings.isEmpty()) {
       throw new RefusedException(
           "%s:\n  %s\n%s. In an emergency, add --force"
-              .formatted(danger, String.join("\n  ", findings), remedy));
+              .formatted(danger, String.join("\n  ", new LinkedHashSet<>(findings)), remedy));
     }
   }
 }

@@ -69,7 +69,8 @@ final class FolderJoin {
     this.output = output;
   }
 
-  int run(Optional<ChainId> only, boolean dryRun, Duration wait) throws IOException {
+  int run(Optional<ChainId> only, EtherLimitOption etherLimit, boolean dryRun, Duration wait)
+      throws IOException {
     Waiting.forPending(registry.l1(), owner.address(), output);
     var chains = only.map(this::named).orElseGet(this::notDeactivated);
     var setups = new ArrayList<RollupSetup>();
@@ -99,6 +100,7 @@ final class FolderJoin {
     if (!findings.stream().allMatch(Finding::good)) {
       return end(Exit.NO, "nothing was sent. Fix what is BAD, and run this again");
     }
+    setups.forEach(it -> it.planEtherLimit(etherLimit, output));
     setups.forEach(
         it -> it.steps().forEach(step -> output.say("will", step + " on " + it.chain())));
     calls.forEach(call -> output.say("will", call.what()));

@@ -44,6 +44,8 @@ import picocli.CommandLine.Spec;
       "The first run prints the command with which the network's owner admits the rollup.",
       "So does a run with a new coordinator, which needs the owner's permit too.",
       "It sends nothing unless every check passes. You can run it again after any failure.",
+      "It deploys what is missing, so running it again also adds a release's new contracts.",
+      "It needs --ether-per-hour until the bridge has a limit for ether; a terminal asks for it.",
       "With --network it admits and joins the rollups of a folder that 'network init' has made."
     })
 final class JoinCommand implements Callable<Integer> {
@@ -106,6 +108,7 @@ final class JoinCommand implements Callable<Integer> {
   @Option(names = "--dry-run", description = "check and print, but send nothing")
   private boolean dryRun;
 
+  @Mixin private EtherLimitOption etherLimit = new EtherLimitOption();
   @Mixin private L1Option l1 = new L1Option();
   @Mixin private ApiKeyOption apiKey = new ApiKeyOption();
   @Mixin private Output output = new Output();
@@ -122,7 +125,7 @@ final class JoinCommand implements Callable<Integer> {
     var files = new NetworkFolder(folder);
     var otherL1 = Optional.of(l1.url()).filter(_ -> given.hasMatchedOption("--l1"));
     var join = new FolderJoin(files, otherL1, network.url(), output);
-    return join.run(Optional.ofNullable(only), dryRun, wait);
+    return join.run(Optional.ofNullable(only), etherLimit, dryRun, wait);
   }
 
   private void refuse(String why, List<String> options, Predicate<String> isWrong) {
@@ -154,6 +157,7 @@ final class JoinCommand implements Callable<Integer> {
     if (entry.isEmpty() || setup.lacksPermit()) {
       return end(Exit.NO, admission(setup.chain(), kind, key.address()));
     }
+    setup.planEtherLimit(etherLimit, output);
     var steps = setup.steps();
     steps.forEach(step -> output.say("will", step));
     if (dryRun) {

@@ -242,7 +242,7 @@ public final class RollupCommand {
     return node;
   }
 
-  private static NodeClient nodeOf(ChainId chain, NetworkOption network) {
+  static NodeClient nodeOf(ChainId chain, NetworkOption network) {
     return network.service("the network").call(client -> client.rollup(chain));
   }
 

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.cli.command.Finding;
 import network.superblock.cli.command.Output;
+import network.superblock.cli.command.RollupBridges;
 import network.superblock.cli.network.Registry;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
@@ -48,6 +50,9 @@ final class RollupSetup {
   private boolean changesKeys;
   private boolean lacksPermit;
 
+  /** The bridge whose admin has yet to choose a limit for ether. */
+  private Optional<Address> lacksEtherLimit = Optional.empty();
+
   /** A transaction that the rollup's admin must send for the rollup to join the network. */
   private record Step(String what, NodeClient at, Address to, Bytes input, long gas) {}
 
@@ -80,6 +85,27 @@ final class RollupSetup {
     planRegistry(entry);
     planMailbox(entry.mailbox(), permit);
     planSharedContracts(entry.mailbox());
+    if (!RollupBridges.on(client, entry.mailbox()).hasEtherLimit()) {
+      lacksEtherLimit = Optional.of(BridgeContract.address(entry.mailbox()));
+    }
+  }
+
+  /**
+   * Plans the choice of ether's hourly limit, unless the bridge has one. Call it last, because it
+   * may ask the user, and throws if there is no choice.
+   */
+  void planEtherLimit(EtherLimitOption option, Output output) {
+    if (lacksEtherLimit.isPresent()) {
+      var limit = option.require();
+      var what = "set ether's hourly limit to " + EtherLimitOption.textOf(limit);
+      var input = BridgeContract.setEtherLimit(limit);
+      steps.add(new Step(what, client, lacksEtherLimit.get(), input, CALL_GAS));
+    } else if (option.given().isPresent()) {
+      output.say(
+          "note",
+          "rollup %s keeps its limit for ether; 'rollup limit' shows and changes it"
+              .formatted(chain));
+    }
   }
 
   /**
@@ -87,7 +113,7 @@ final class RollupSetup {
    */
   void checkBeforeAdmission() {
     checkDeployer();
-    checkFunds("admin", admin, client, DEPLOYMENT_GAS + CALL_GAS + SharedContract.totalGas());
+    checkFunds("admin", admin, client, DEPLOYMENT_GAS + 2 * CALL_GAS + SharedContract.totalGas());
   }
 
   /** Returns true if the planned transactions replace the rollup's keys in the L1 registry. */
@@ -117,6 +143,9 @@ final class RollupSetup {
             "Make one with 'keys generate'."));
     for (var node : List.of(client, registry.l1())) {
       var gas = steps.stream().filter(it -> it.at().equals(node)).mapToLong(Step::gas).sum();
+      if (node.equals(client) && lacksEtherLimit.isPresent()) {
+        gas += CALL_GAS;
+      }
       if (gas > 0) {
         checkFunds("admin", admin, node, gas);
       }

@@ -27,6 +27,7 @@ import network.superblock.cli.StubResponses;
 import network.superblock.cli.SuperblockCli;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Create2Deployer;
@@ -82,6 +83,7 @@ class AuditCommandIT {
   private static final L1Deployment ON_L1 = L1Deployment.by(OWNER);
   private static final Address MAILBOX = L1Deployment.createdBy(OWNER, 0);
   private static final Address BRIDGE = BridgeContract.address(MAILBOX);
+  private static final Address OLD_BRIDGE = AppContracts.all(MAILBOX).getFirst().bridge();
   private static final Address ETHER = Address.ZERO;
   private static final XtId X = new XtId(AbiWord.of(0xaaaa));
   private static final XtId Y = new XtId(AbiWord.of(0xbbbb));
@@ -131,22 +133,40 @@ class AuditCommandIT {
           MAILBOX, MailboxContract.begin(head().number().next(), xt, Set.of(partner()), List.of()));
     }
 
-    /** From here on, each transaction gets a block at once. */
+    /** Deploys the newest bridge without limits. */
     void deployBridge() {
+      deploy(SharedContract.of(MAILBOX));
+      send(BRIDGE, BridgeContract.setUnlimitedByDefault(true));
+    }
+
+    /** Deploys the router, the adapter and version 1, as release 0.2.0 does. */
+    void deployOldBridge() {
+      deploy(SharedContract.of(MAILBOX).subList(0, 2));
+      deploy(SharedContract.ofVersion1(MAILBOX));
+    }
+
+    /** Deploys the missing contracts. From here on, each transaction gets a block at once. */
+    void deploy(List<SharedContract> contracts) {
       var _ =
           rpc.call(
               "anvil_setCode", Create2Deployer.ADDRESS.toString(), Create2Deployer.CODE.toString());
       var _ = rpc.call("evm_setAutomine", true);
-      for (var each : SharedContract.of(MAILBOX)) {
-        rpc.awaitSuccess(
-            rpc.sendAs(OWNER, Optional.of(each.deployer()), each.deployment(), each.gas()));
+      for (var each : contracts) {
+        if (rpc.codeAt(each.address()).isEmpty()) {
+          rpc.awaitSuccess(
+              rpc.sendAs(OWNER, Optional.of(each.deployer()), each.deployment(), each.gas()));
+        }
       }
     }
 
     /** Mints wrappers for which the partner has locked nothing, as half of an xT does. */
     void mint(Address token, long amount) {
+      mint(BRIDGE, token, amount);
+    }
+
+    void mint(Address bridge, Address token, long amount) {
       var home = AbiWord.of(partner().value());
-      var query = call("proxyOf(uint256,address)", home, AbiWord.of(BRIDGE));
+      var query = call("proxyOf(uint256,address)", home, AbiWord.of(bridge));
       var proxy =
           new Address(
               rpc.simulate(OWNER, CallRouterContract.address(MAILBOX), query, LATEST)
@@ -161,7 +181,7 @@ class AuditCommandIT {
               Hash32.ZERO,
               Hash32.ZERO,
               Hash32.ZERO);
-      rpc.sendAs(proxy, Optional.of(BRIDGE), create, 500_000);
+      rpc.sendAs(proxy, Optional.of(bridge), create, 500_000);
       if (amount > 0) {
         var receive =
             call("receiveTokens()")
@@ -169,20 +189,24 @@ class AuditCommandIT {
                 .concat(token.bytes())
                 .concat(AbiWord.of(amount).bytes())
                 .concat(OWNER.bytes());
-        rpc.awaitSuccess(rpc.sendAs(proxy, Optional.of(BRIDGE), receive, 500_000));
+        rpc.awaitSuccess(rpc.sendAs(proxy, Optional.of(bridge), receive, 500_000));
       }
     }
 
     /** Deploys a token, and locks some of it for a partner that mints nothing. */
     Address lockNewToken(long amount) {
+      return lockNewToken(BRIDGE, amount);
+    }
+
+    Address lockNewToken(Address bridge, long amount) {
       var creation =
           TokenContract.creation("Gold", "GOLD", MAILBOX, OWNER, BigInteger.valueOf(100));
       var token =
           rpc.awaitSuccess(rpc.sendAs(OWNER, Optional.empty(), creation, 10_000_000))
               .created()
               .orElseThrow();
-      send(token, TokenContract.approve(BRIDGE, BigInteger.valueOf(amount)));
-      send(BRIDGE, BridgeContract.fill(partner(), token, BigInteger.valueOf(amount)));
+      send(token, TokenContract.approve(bridge, BigInteger.valueOf(amount)));
+      send(bridge, BridgeContract.fill(partner(), token, BigInteger.valueOf(amount)));
       return token;
     }
 
@@ -442,6 +466,94 @@ class AuditCommandIT {
   }
 
   @Test
+  void auditsAndFillsEachVersionOfTheBridgeAlone() throws IOException {
+    a.deployOldBridge();
+    op.deployOldBridge();
+    var gold = a.lockNewToken(OLD_BRIDGE, 3);
+    op.mint(OLD_BRIDGE, gold, 3);
+    var only = "--token=" + gold;
+    assertThat(audit(Exit.OK, only)).startsWith("result clean");
+    a.deployBridge();
+    assertThat(audit(Exit.OK, only)).startsWith("result clean");
+    op.deployBridge();
+    assertThat(audit(Exit.OK)).startsWith("result clean");
+
+    op.mint(OLD_BRIDGE, gold, 10);
+    op.mint(gold, 4);
+    assertThat(audit(Exit.NO))
+        .contains(
+            "deficit of 10 towards rollup 8 in version 1 of the bridge.",
+            "deficit of 4 towards rollup 8.");
+
+    var fill = "fill --partner-node " + op.node.rpc() + " --amount ";
+    assertThat(onA(Exit.NO, fill + 14, gold)).contains("of 10 in version 1 of the bridge and of 4");
+    assertThat(onA(Exit.OK, fill + 4, gold)).contains("deficit 0");
+    assertThat(onA(Exit.OK, fill + 10, gold)).contains("deficit 0");
+    assertThat(audit(Exit.OK)).startsWith("result clean");
+  }
+
+  @Test
+  void theDoctorLeadsAnUpgradedRollupThroughItsChoices() throws IOException {
+    a.deployOldBridge();
+    var gold = a.lockNewToken(OLD_BRIDGE, 3);
+    var silver = Address.fromHex("51".repeat(20));
+    a.mint(OLD_BRIDGE, silver, 2);
+    assertThat(doctor(""))
+        .contains(
+            "WARN the bridge of rollup 7 lacks version 2 of the contracts",
+            "without an hourly limit in version 1");
+    assertThat(limit(Exit.NO, "--other-tokens unlimited")).contains("Run 'rollup join' again");
+
+    a.deploy(SharedContract.of(MAILBOX));
+    assertThat(doctor(""))
+        .contains(
+            "no choice of an hourly limit for ether",
+            "carries token " + gold,
+            "carries token " + silver)
+        .doesNotContain("lacks version");
+    assertThat(limit(Exit.OK, ""))
+        .contains(
+            "etherPerHour not chosen  otherTokens refused",
+            "version 2  partner 8  token %s  limit not chosen".formatted(gold),
+            "wraps %s  limit not chosen".formatted(silver));
+
+    limit(Exit.OK, "--ether-per-hour 2");
+    assertThat(limit(Exit.OK, "--per-hour 5 --token " + gold))
+        .contains("Rollup 8 needs a choice too", "--token %s --home 7 --partner 7".formatted(gold));
+    var oldWrapper = a.rpc.read(OLD_BRIDGE, BridgeContract.wrapperOf(OP, silver));
+    limit(Exit.OK, "--per-hour 6 --token " + oldWrapper);
+
+    assertThat(doctor("")).startsWith("ok ");
+    var twoEther = new BigInteger("2000000000000000000");
+    for (var version : AppContracts.all(MAILBOX)) {
+      var tokens =
+          List.of(gold, version.wrapperOf(OP, silver), ETHER, version.wrapperOf(OP, ETHER));
+      assertThat(tokens)
+          .map(it -> a.rpc.read(version.bridge(), BridgeContract.bookOf(OP, it)).limit())
+          .containsExactly(BigInteger.valueOf(5), BigInteger.valueOf(6), twoEther, twoEther);
+    }
+  }
+
+  @Test
+  void theAdminChoosesNoLimitForOneTokenOrForAll() throws IOException {
+    a.deploy(SharedContract.of(MAILBOX));
+    var silver = "--home 8 --token 0x" + "51".repeat(20);
+    var other = "--home 8 --token 0x" + "52".repeat(20);
+    assertThat(limit(Exit.OK, silver)).contains("limit not chosen");
+    assertThat(limit(Exit.NO, silver + " --partner 9 --per-hour 1")).contains("only from its home");
+    assertThat(limit(Exit.USAGE, silver + " --ether-per-hour 1")).contains("only one of");
+    assertThat(limit(Exit.USAGE, "--per-hour 1")).contains("give --token");
+
+    limit(Exit.OK, silver + " --per-hour none");
+    assertThat(limit(Exit.OK, silver)).contains("limit none");
+    assertThat(limit(Exit.OK, other)).contains("limit not chosen");
+    limit(Exit.OK, "--other-tokens unlimited");
+    assertThat(limit(Exit.OK, other)).contains("limit none");
+    limit(Exit.OK, "--other-tokens refused");
+    assertThat(limit(Exit.OK, other)).contains("limit not chosen");
+  }
+
+  @Test
   void aFloodOfTokensGivesFewLinesAndHidesNoNamedToken() throws IOException {
     a.deployBridge();
     op.deployBridge();
@@ -516,15 +628,33 @@ class AuditCommandIT {
     return checked(exit, said) + said.err();
   }
 
-  /** Returns the doctor's lines about A's bridge. Its partner has left the network. */
+  /** Runs 'rollup limit' as A's admin, and returns all that it has printed. */
+  private String limit(int exit, String options) throws IOException {
+    var key = Files.writeString(directory.resolve("owner.key"), "11".repeat(32));
+    try (var proxy = network()) {
+      var line =
+          "rollup limit --node %s --url %s --key-file %s %s"
+              .formatted(a.node.rpc(), proxy.url(), key, options);
+      var said = Terminal.run(line.split(" "));
+      return checked(exit, said) + said.err();
+    }
+  }
+
+  /** Serves the network's API, in which A's partner has left. */
+  private NodeProxy network() throws IOException {
+    var proxy = new NodeProxy();
+    proxy.nodes.put("/rpc/7", a.node.rpc());
+    proxy.canned.put(
+        "/api/v1/rollups",
+        StubResponses.registry(
+            StubResponses.rollup(7, true, true, MAILBOX),
+            StubResponses.rollup(8, false, false, MAILBOX)));
+    return proxy;
+  }
+
+  /** Returns the doctor's lines about A's bridge. */
   private String doctor(String options) throws IOException {
-    try (var proxy = new NodeProxy()) {
-      proxy.nodes.put("/rpc/7", a.node.rpc());
-      proxy.canned.put(
-          "/api/v1/rollups",
-          StubResponses.registry(
-              StubResponses.rollup(7, true, true, MAILBOX),
-              StubResponses.rollup(8, false, false, MAILBOX)));
+    try (var proxy = network()) {
       var command = "doctor --verbose --url " + proxy.url() + options;
       var lines = Terminal.run(command.split(" ")).lines();
       return String.join("\n", lines.stream().filter(it -> it.contains("the bridge")).toList());

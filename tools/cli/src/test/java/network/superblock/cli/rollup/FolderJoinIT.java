@@ -14,6 +14,8 @@ import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.KeyFiles;
 import network.superblock.cli.network.NewNetwork;
+import network.superblock.contracts.AppContracts;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
@@ -149,6 +151,30 @@ class FolderJoinIT {
   }
 
   @Test
+  void choosesATokensLimitWithTheFoldersKeys() throws IOException {
+    network.prepare("--rollup 901");
+    network.complete();
+    applyGenesis();
+    var mailbox = MailboxContract.address(network.address("owner.key"));
+    theNetworkHasBlock(100);
+    assertThat(join("").code()).isZero();
+    network.proxy.canned.put(
+        "/api/v1/rollups", StubResponses.registry(StubResponses.rollup(901, true, true, mailbox)));
+    var token = Address.fromHex("70".repeat(20));
+    var limit =
+        "rollup limit --per-hour 7 --network %s --url %s --token %s"
+            .formatted(directory, network.proxy.url(), token);
+
+    assertThat(Terminal.run(limit.split(" ")).err()).contains("give --home");
+    assertThat(Terminal.run((limit + " --home 902").split(" ")).code()).isZero();
+
+    var contracts = AppContracts.newest(mailbox);
+    var home = new ChainId(902);
+    var book = BridgeContract.bookOf(home, contracts.wrapperOf(home, token));
+    assertThat(l2.read(contracts.bridge(), book).limit()).isEqualTo(7);
+  }
+
+  @Test
   void takesEitherAFolderOrOneRollupsOptions() {
     assertThat(join(" --node http://a").err()).contains("--network cannot be combined with --node");
     assertThat(Terminal.run("rollup", "join", "--node", "http://a").err())
@@ -187,7 +213,11 @@ class FolderJoinIT {
   }
 
   private Terminal.Said join(String more) {
-    var words = "rollup join --wait 0s --network " + directory + " --url " + network.proxy.url();
+    var words =
+        "rollup join --ether-per-hour 100 --wait 0s --network "
+            + directory
+            + " --url "
+            + network.proxy.url();
     return Terminal.run((words + more).split(" "));
   }
 }

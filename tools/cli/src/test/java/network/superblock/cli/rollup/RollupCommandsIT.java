@@ -22,11 +22,13 @@ import network.superblock.cli.NodeProxy;
 import network.superblock.cli.StubResponses;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
@@ -64,6 +66,7 @@ class RollupCommandsIT {
   private static final Address COORDINATOR = Address.fromHex("c0".repeat(20));
   private static final Address MAILBOX = MailboxContract.address(OWNER.address());
   private static final Address BRIDGE = BridgeContract.address(MAILBOX);
+  private static final Address OLD_BRIDGE = AppContracts.all(MAILBOX).getFirst().bridge();
   private static final String KEYS =
       " --sequencer-address 0x" + "5e".repeat(20) + " --coordinator-address " + COORDINATOR;
 
@@ -180,9 +183,9 @@ class RollupCommandsIT {
           .contains("has the chain 1");
 
       network.nodes.put("/rpc/8", partnerNode.rpc());
-      lockEther(partner, CHAIN, 3);
-      mintEther(l2, PARTNER, 5);
-      mintEther(partner, CHAIN, 7);
+      lockEther(partner, BRIDGE, CHAIN, 3);
+      mintEther(l2, BRIDGE, PARTNER, 5);
+      mintEther(partner, BRIDGE, CHAIN, 7);
       assertThat(run(leave, ADMIN).err())
           .contains(
               "Rollup 8 has locked 0.000000000000000003 ether for rollup 7",
@@ -196,12 +199,69 @@ class RollupCommandsIT {
               "rollup fill");
       assertThat(l2.read(MAILBOX, MailboxContract.resets(PARTNER))).isZero();
 
-      lockEther(partner, CHAIN, 2);
-      lockEther(l2, PARTNER, 8);
+      lockEther(partner, BRIDGE, CHAIN, 2);
+      lockEther(l2, BRIDGE, PARTNER, 8);
+      // The surplus in the newest version covers no deficit in version 1.
+      deployVersion1(partner);
+      mintEther(partner, OLD_BRIDGE, CHAIN, 1);
+      assertThat(run(reset, ADMIN).err())
+          .contains("has a deficit of 1 towards rollup 8 in version 1 of the bridge");
+      assertThat(run(leave, ADMIN).err())
+          .contains("0.000000000000000001 ether for rollup 8 in version 1 of the bridge");
+      deployVersion1(l2);
+      lockEther(l2, OLD_BRIDGE, PARTNER, 1);
       assertThat(run(reset, ADMIN).code()).isZero();
       assertThat(l2.read(MAILBOX, MailboxContract.resets(PARTNER))).isOne();
       assertThat(run(leave + " --force", OWNER).err()).contains("Deactivated");
     }
+  }
+
+  private static void deployVersion1(NodeClient node) {
+    SharedContract.ofVersion1(MAILBOX)
+        .forEach(it -> node.transact(ADMIN, it.deployer(), it.deployment()));
+  }
+
+  @Test
+  void joiningAgainAddsTheNewestVersionAndAsksOnceForEthersLimit() throws IOException {
+    var permit = permit("standalone");
+    assertThat(joinAsGiven(ADMIN, permit))
+        .returns(Exit.USAGE, Terminal.Said::code)
+        .extracting(Terminal.Said::err)
+        .asString()
+        .contains("nothing was sent", "--ether-per-hour none");
+    for (var wrong : List.of("0", "1000000000000000000", "1,5")) {
+      assertThat(joinAsGiven(ADMIN, permit + " --ether-per-hour " + wrong).err())
+          .contains("not wei");
+    }
+    assertThat(l2.height()).isZero();
+
+    assertThat(join(ADMIN, permit).code()).isZero();
+    assertThat(l2.codeAt(OLD_BRIDGE).isEmpty()).as("a new rollup lacks version 1").isTrue();
+
+    // This leaves the rollup as release 0.2.0 has set it up.
+    deployVersion1(l2);
+    for (var contract : SharedContract.of(MAILBOX)) {
+      if (List.of(BRIDGE, OrdersContract.address(MAILBOX)).contains(contract.address())) {
+        for (var account : contract.accounts()) {
+          l2.call("anvil_setCode", account.toString(), "0x");
+          l2.call("anvil_setNonce", account.toString(), "0x0");
+          l2.call("anvil_setStorageAt", account.toString(), "0x0", Hash32.ZERO.toString());
+        }
+      }
+    }
+    var height = l2.height();
+    assertThat(joinAsGiven(ADMIN, "").code()).isEqualTo(Exit.USAGE);
+    assertThat(l2.height()).isEqualTo(height);
+
+    assertThat(joinAsGiven(ADMIN, " --ether-per-hour 0.5").lines())
+        .filteredOn(line -> line.startsWith("sent"))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("deploy the orders contract"),
+            line -> assertThat(line).contains("deploy the token bridge"),
+            line -> assertThat(line).contains("set ether's hourly limit to 0.5"));
+    assertThat(joinAsGiven(ADMIN, "").code()).isZero();
+    assertThat(join(ADMIN, "").out()).contains("keeps its limit").doesNotContain("sent");
+    assertThat(l2.read(BRIDGE, BridgeContract.etherLimit())).isEqualTo("500000000000000000");
   }
 
   private NodeClient joinPartner(EthereumNode node) throws IOException {
@@ -211,23 +271,23 @@ class RollupCommandsIT {
     var options = " --node " + node.rpc() + KEYS + onL1();
     var admit = "admit --json --kind standalone --chain 8 --endpoint http://b --admin ";
     var permit = permitIn(run(admit + ADMIN.address() + options, OWNER));
-    assertThat(run("join" + options + permit, ADMIN).code()).isZero();
+    assertThat(run("join --ether-per-hour none" + options + permit, ADMIN).code()).isZero();
     return partner;
   }
 
-  private static void lockEther(NodeClient node, ChainId peer, long wei) {
+  private static void lockEther(NodeClient node, Address bridge, ChainId peer, long wei) {
     var fill = BridgeContract.fill(peer, Address.ZERO, BigInteger.valueOf(wei));
-    node.transact(ADMIN, node.nextNonce(ADMIN.address()), Optional.of(BRIDGE), Wei.of(wei), fill);
+    node.transact(ADMIN, node.nextNonce(ADMIN.address()), Optional.of(bridge), Wei.of(wei), fill);
   }
 
   /** Mints wrapped ether without locking any, as half of an xT does. */
-  private static void mintEther(NodeClient node, ChainId home, long wei) {
+  private static void mintEther(NodeClient node, Address bridge, ChainId home, long wei) {
     var proxy =
-        node.read(CallRouterContract.address(MAILBOX), CallRouterContract.proxyOf(home, BRIDGE));
+        node.read(CallRouterContract.address(MAILBOX), CallRouterContract.proxyOf(home, bridge));
     fund(node, proxy);
     var _ = node.call("anvil_impersonateAccount", proxy.toString());
     for (var call : BridgeContract.firstEtherFrom(home, Wei.of(wei), STRANGER.address())) {
-      node.awaitSuccess(node.sendAs(proxy, Optional.of(BRIDGE), call, 500_000));
+      node.awaitSuccess(node.sendAs(proxy, Optional.of(bridge), call, 500_000));
     }
   }
 
@@ -398,6 +458,10 @@ class RollupCommandsIT {
   }
 
   private Terminal.Said join(SigningKey key, String more) throws IOException {
+    return joinAsGiven(key, " --ether-per-hour 100" + more);
+  }
+
+  private Terminal.Said joinAsGiven(SigningKey key, String more) throws IOException {
     return run("join --node " + l2Node.rpc() + KEYS + onL1() + more, key);
   }
 
