@@ -34,7 +34,10 @@ export type CallOptions = {
   gas?: bigint;
   /** The transaction's nonce; by default the sender's next free one. */
   nonce?: number;
-  /** The priority fee in wei per gas. The prepared transaction has a higher one if the rollup requires it. */
+  /**
+   * The priority fee in wei per gas. The prepared transaction has a higher one if the rollup requires it. The xT's
+   * transactions without a tip of their own, including the added ones, get at least the lowest that you set.
+   */
   maxPriorityFeePerGas?: bigint;
 };
 
@@ -200,6 +203,7 @@ async function prepare<calls extends readonly unknown[]>(
       results: proposed.flatMap((leg) => leg.results),
     };
     await checkBinding(network, prepared);
+    prepared = withOneTip(prepared, all.flat());
   } catch (error) {
     throw error instanceof BadResponseError ? error : differs('it cannot be read');
   }
@@ -430,6 +434,22 @@ function completed(call: OwnCall, response: Schemas['PreparedXt.PreparedTransact
     maxFeePerGas: BigInt(whole(response.maxFeePerGas)),
     maxPriorityFeePerGas: BigInt(whole(response.maxPriorityFeePerGas)),
   };
+}
+
+/** Gives the lowest tip that the user has set to each transaction without one, because an xT ranks by its lowest. */
+function withOneTip(prepared: PreparedXt, calls: OwnCall[]): PreparedXt {
+  const tips = calls.map(({ maxPriorityFeePerGas: tip }) => (tip === undefined ? undefined : BigInt(tip)));
+  const chosen = tips.filter((tip) => tip !== undefined);
+  if (chosen.length === 0) return prepared;
+  const tip = chosen.reduce((lowest, each) => (each < lowest ? each : lowest));
+  const transactions = prepared.transactions.map((each, index) => {
+    const raise = tip - each.maxPriorityFeePerGas;
+    if (tips[index] !== undefined || raise <= 0n) return each;
+    return { ...each, maxPriorityFeePerGas: tip, maxFeePerGas: each.maxFeePerGas + raise };
+  });
+  const { networkId, deadline } = prepared.binding;
+  const hash = bindingHash(networkId, deadline, transactions);
+  return { ...prepared, transactions, binding: { networkId, deadline, hash } };
 }
 
 /**

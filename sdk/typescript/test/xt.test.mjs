@@ -59,6 +59,17 @@ test('sendXt signs the call and the added leg, bound to its own mailbox', async 
   for (const { accessList } of sent) assert.deepEqual(accessList, [entry]);
 });
 
+test("a call's tip applies to the whole xT, within maxFee", async (t) => {
+  const { client, signed } = await start(t, { 'xts/prepare': preparing(), xts: () => ({ xtId: id(1) }) });
+  const bid = [calls[0], { ...calls[0], maxPriorityFeePerGas: 10n }, { ...calls[0], maxPriorityFeePerGas: 15n }];
+
+  await client.sendXt({ calls: bid });
+
+  assert.deepEqual(signed.map((each) => [each.maxPriorityFeePerGas, each.maxFeePerGas]),
+    [[10n, 29n], [10n, 20n], [15n, 20n], [10n, 29n]]);
+  await assert.rejects(client.sendXt({ calls: bid, maxFee: 8_000_000n }), /maxFee allows/);
+});
+
 test('quoteXt decodes each result in the order of the calls, and prices every leg', async (t) => {
   let count = 0;
   const withResults = ({ legs }) => legs.forEach((leg) => {
