@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -22,6 +22,18 @@ after(() => rmSync(folder, { recursive: true }));
 test('the packed package runs in an empty folder', () => {
   const script = "import { devnet, getAddresses } from '@superblock/sdk'; console.log(getAddresses(devnet).orders)";
   assert.equal(run('node', '--input-type=module', '--eval', script), addresses.orders);
+});
+
+test('a checkout that was never built packs the same files, as an installation from a git URL needs', () => {
+  const [checkout, own] = [join(folder, 'checkout'), 'sdk/typescript'];
+  const sources = [own, 'contracts/src', 'libs/contract-bindings/src/main/resources/contracts', 'docs/openapi.json'];
+  const filter = (path) => !/typescript\/(node_modules|dist|contracts|src\/generated.ts)$/.test(path);
+  for (const source of sources) cpSync(resolve('../..', source), join(checkout, source), { recursive: true, filter });
+  symlinkSync(resolve('node_modules'), join(checkout, own, 'node_modules'));
+  const filesOf = (path) =>
+    run('tar', '-tf', run('npm', 'pack', '--silent', '--ignore-scripts=false', path)).split('\n');
+
+  assert.deepEqual(filesOf(join(checkout, own)).sort(), filesOf(resolve('.')).sort());
 });
 
 test("its types follow the app's ABI and the API's document", () => {
