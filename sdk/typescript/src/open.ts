@@ -60,7 +60,7 @@ async function build(client: Client, network: Network, parameters: OpenParameter
   const [now] = await Promise.all([
     timeOf(network, chainId), requireContracts(network, terms), requireReceivers(network, terms, isSmart),
   ]);
-  checkDeadline(parameters, now);
+  checkDeadline(parameters, terms, now);
   const { deadline: fillDeadline = now + DEFAULT_SECONDS, abi } = parameters;
   if (fillDeadline > now + MAX_SECONDS) {
     throw new InvalidInputError('deadline', `must be at most seven days after ${now}, the rollup's time`);

@@ -93,7 +93,7 @@ async function sign(
   const [began] = await Promise.all([
     timeOf(network, chainId), requireReceivers(network, terms), requireSigner(rollup, account, permit2),
   ]);
-  checkDeadline(parameters, began);
+  checkDeadline(parameters, terms, began);
   const since = performance.now();
   const quoted = await quoteFor(network, terms, parameters, signal);
   const { relayer, quote } = quoted;

@@ -18,6 +18,9 @@ export const DEFAULT_SECONDS = 15 * 60;
 /** A relayer refuses an order whose deadline is closer than this. */
 const MIN_SECONDS = 15;
 
+/** An on-chain order needs longer: it waits for a block, and a relayer starts no attempt in its last 30 seconds. */
+const MIN_ONCHAIN_SECONDS = 60;
+
 /** The first version whose Orders holds ether and opens orders on chain. */
 export const FIRST_WITH_ESCROW: Version = 2;
 
@@ -105,9 +108,10 @@ export function checkOrder(parameters: OrderParameters, further: Record<string, 
 }
 
 /** Throws if a relayer would have no time for the order. `now` is the rollup's time. */
-export function checkDeadline({ deadline }: OrderParameters, now: number) {
-  if (deadline !== undefined && deadline < now + MIN_SECONDS) {
-    throw new InvalidInputError('deadline', `must be at least ${MIN_SECONDS} seconds after ${now}, the rollup's time`);
+export function checkDeadline({ deadline }: OrderParameters, { onchain }: Terms, now: number) {
+  const least = onchain ? MIN_ONCHAIN_SECONDS : MIN_SECONDS;
+  if (deadline !== undefined && deadline < now + least) {
+    throw new InvalidInputError('deadline', `must be at least ${least} seconds after ${now}, the rollup's time`);
   }
 }
 

@@ -99,7 +99,7 @@ test("a relayer cannot keep the input as a refund's fee, and a deadline must be 
   assert.equal((await build({ ...fromProceeds, maxRefundFee: 100n })).calls[0].value, 100n);
   const now = Number((await a.getBlock()).timestamp);
   await assert.rejects(build({ deadline: now + 8 * 86_400 }), { field: 'deadline', shortMessage: /seven days/ });
-  await assert.rejects(build({ deadline: now + 5 }), { field: 'deadline', shortMessage: /15 seconds/ });
+  await assert.rejects(build({ deadline: now + 30 }), { field: 'deadline', shortMessage: /60 seconds/ });
 });
 
 test('a signed order cannot spend ether, but its fee may come from proceeds in ether', async (t) => {
