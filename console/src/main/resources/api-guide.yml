@@ -15,7 +15,7 @@ document:
       up, and their calls and signatures are cut short.
   tags:
     - {name: &xts "Apps: xTs", description: "Send an xT with your own key, and follow any xT."}
-    - {name: &orders "Apps: orders", description: "A user signs one message, and a relayer pays for the gas."}
+    - {name: &orders "Apps: orders", description: "A user signs one message or sends one transaction, and a relayer does the rest."}
     - {name: &rollups "Apps: rollups", description: "Find the rollups, and read their state."}
   security: [{}, {apiKey: []}]
   components:
@@ -58,6 +58,7 @@ apps:
     response:
       address: &relayer "0x00000000000000000000000000000000000000cc"
       orders: "0x00000000000000000000000000000000000000dd"
+      spenders: ["0x00000000000000000000000000000000000000dd"]
       senders: [*relayer]
       chains: [77777, 88888]
       fees: [{chainId: 77777, token: &token "0x00000000000000000000000000000000000000ee", perEther: "3000000000"}]
@@ -83,6 +84,7 @@ apps:
         fee: "10"
       signature: *signature
     response: {xtId: *xt}
+  relayer.order: {tag: *orders}
   slots.rollups: {tag: *rollups}
   sequencer.call:
     tag: *rollups

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,12 @@ public final class KeyPool {
 
   /** A client gets no more relayer keys once it holds this multiple of the number of free keys. */
   private static final int IN_ALL_GROUPS = 3;
+
+  /**
+   * A pool with at least this many keys never lends the refund key to an xT. An xT holds its key
+   * until the queue reports its end, and refunds must go on while the queue is down.
+   */
+  private static final int KEYS_TO_RESERVE_ONE = 4;
 
   /**
    * The HTTP client for which a relayer signing key is reserved. It has separate key quotas for
@@ -65,6 +72,9 @@ public final class KeyPool {
   private final Map<Address, Holder> lent = new HashMap<>();
 
   private final Map<Address, Holder> stored = new HashMap<>();
+
+  /** The rollups on which the refund key has transactions under way. */
+  private final Set<ChainId> refunding = new HashSet<>();
 
   KeyPool(RelayerProperties settings, KeyFunds funds) {
     this.funds = funds;
@@ -143,9 +153,32 @@ public final class KeyPool {
 
   private List<Address> free(Map<ChainId, Wei> needs) {
     var busy = busy();
+    var isReserved = keys.size() >= KEYS_TO_RESERVE_ONE || !refunding.isEmpty();
     return keys.keySet().stream()
+        .filter(key -> !(isReserved && key.equals(refundAddress())))
         .filter(key -> !busy.containsKey(key) && funds.canPay(key, needs))
         .toList();
+  }
+
+  /** Returns the address of the key that sends the refunds of on-chain orders. */
+  Address refundAddress() {
+    return addresses.getLast();
+  }
+
+  /**
+   * Reserves the refund key for a rollup's refunds, until {@link #endRefunds}. Returns empty while
+   * an xT has that key, whose nonces they would take.
+   */
+  synchronized Optional<SigningKey> takeForRefunds(ChainId chain) {
+    if (busy().containsKey(refundAddress())) {
+      return Optional.empty();
+    }
+    refunding.add(chain);
+    return find(refundAddress());
+  }
+
+  synchronized void endRefunds(ChainId chain) {
+    refunding.remove(chain);
   }
 
   /** Reserves the key that signed a relay's xT, if that xT is in flight. */

@@ -20,7 +20,7 @@ import network.superblock.ethereum.transaction.Wei;
  */
 record OrderCost(Wei now, Map<ChainId, Wei> maxByChain) {
 
-  private static final BigInteger ETHER = BigInteger.TEN.pow(18);
+  static final BigInteger ETHER = BigInteger.TEN.pow(18);
 
   /** Sums the gas and L1 fees of an xT's legs. Throws IllegalArgumentException if out of range. */
   static OrderCost of(List<PreparedLeg> legs) {

@@ -1,56 +1,59 @@
 package network.superblock.relayer;
 
-import static java.util.Objects.requireNonNull;
-
 import java.math.BigInteger;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.order.OrderQuote;
 import network.superblock.api.order.UnsignedOrder;
-import network.superblock.api.xt.PreparedXt;
-import network.superblock.api.xt.UnsignedXt;
-import network.superblock.api.xt.UnsignedXt.UnsignedCall;
-import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.AppContracts;
-import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.Revert;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
-import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.relayer.OrderSimulation.Fails;
+import network.superblock.relayer.OrderSimulation.Succeeds;
+import network.superblock.relayer.RelayResult.Refusal;
+import network.superblock.relayer.RelayResult.Refused;
+import network.superblock.relayer.jsonrpc.OrderReads;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/**
- * Quotes orders without reserving a relayer key. The {@code Orders} contract would reject an
- * unsigned order, so a quote simulates the order's token transfer and calls directly. Thread-safe.
- */
+/** Quotes orders without reserving a relayer key. Thread-safe. */
 @Component
 public final class OrderQuotes {
 
+  /** The most that an on-chain order's {@code uint96} can state. */
+  private static final BigInteger MAX_REFUND_FEE = BigInteger.TWO.pow(96).subtract(BigInteger.ONE);
+
+  private final RelayerProperties settings;
   private final OrderTerms terms;
-  private final AppContracts accounts;
-  private final Address bridge;
-
-  /** Sends the other rollups' legs. The user must not, because senders pass as valid receivers. */
   private final Address sender;
-
+  private final Deployments deployments;
   private final KeyFunds funds;
   private final SuperblockClient network;
+  private final OrderReads reads;
+  private final InstantSource clock;
 
-  OrderQuotes(RelayerProperties settings, KeyFunds funds, SuperblockClient network) {
+  OrderQuotes(
+      RelayerProperties settings,
+      Deployments deployments,
+      KeyFunds funds,
+      SuperblockClient network,
+      OrderReads reads,
+      InstantSource clock) {
+    this.settings = settings;
     this.terms = new OrderTerms(settings);
-    this.accounts = AppContracts.newest(settings.mailbox());
-    this.bridge = accounts.bridge();
     this.sender = settings.signingKeys().getFirst().address();
+    this.deployments = deployments;
     this.funds = funds;
     this.network = network;
+    this.reads = reads;
+    this.clock = clock;
   }
 
   /** Returns a fee quote for an unsigned order, or the reason why the relayer would reject it. */
@@ -64,123 +67,143 @@ public final class OrderQuotes {
   }
 
   private RelayResult computeQuote(String caller, UnsignedOrder order) {
-    var refusal = terms.refusalOf(order.chainId(), order.feeToken());
-    if (refusal.isPresent()) {
-      return refusal.get();
-    }
     try {
-      // Ask the queue before reading any rollup, so that a refusal for overload is cheap.
-      var prepared = simulate(caller, stepsOf(order, /* resetsAllowance= */ false));
-      if (!prepared.wouldCommit() && isUsersOwn(order) && hasApprovedBridge(order)) {
-        prepared = simulate(caller, stepsOf(order, /* resetsAllowance= */ true));
+      var version =
+          order.opensOnchain() && order.spender() == null
+              ? Optional.of(AppContracts.newest(settings.mailbox()))
+              : deployments.versionOf(order.spender());
+      if (version.isEmpty()) {
+        return Deployments.UNKNOWN_SPENDER;
       }
-      return prepared.wouldCommit()
-          ? price(order, prepared)
-          : new RelayResult.WouldFail(requireNonNull(prepared.reason()));
+      var calls = new QuoteCalls(order, version.get());
+      var refusal = refusalOf(order, version.get());
+      if (refusal.isPresent()) {
+        return refusal.get();
+      }
+      return price(
+          new OrderSimulation(
+              calls, caller, sender, settings.feeRecipient(), clock.instant(), network, reads));
     } catch (ApiException.Refused e) {
       return NetworkFailures.ofPreparation(e);
-    } catch (NodeException _) {
+    } catch (NodeException | JsonRpcException _) {
       return new RelayResult.Unavailable("The relayer cannot read rollup " + order.chainId());
     }
   }
 
-  private PreparedXt simulate(String caller, UnsignedXt steps) {
-    return network.xts().prepareFor(caller, /* checkFunds= */ false, steps);
-  }
-
-  /** Returns whether the bridge takes an order's request as the user's own, for its account. */
-  private boolean isUsersOwn(UnsignedOrder order) {
-    return order.app().equals(bridge) && BridgeContract.isSendAndCall(order.data());
-  }
-
-  private UnsignedXt stepsOf(UnsignedOrder order, boolean resetsAllowance) {
-    var executor = accounts.executorOf(order.user());
-    var calls = new ArrayList<UnsignedCall>();
-    var caller = isUsersOwn(order) ? order.user() : executor;
-    // Simulate the transfer of the user's tokens to the contract that runs their order. If the
-    // fee comes on top, transfer at least one unit, as some tokens revert on zero transfers.
-    var rate = terms.settings().rateOf(order.chainId(), order.feeToken()).orElseThrow();
-    var taken =
-        order.proceedsToken() == null
-            ? order.amount().max(rate.min(BigInteger.ONE))
-            : order.amount();
-    calls.add(UnsignedCall.of(order.user(), order.token(), TokenContract.transfer(caller, taken)));
-    if (resetsAllowance) {
-      // Tokens like USDT refuse to replace an allowance, and tokens like BNB refuse a needless
-      // zero.
-      calls.add(
-          UnsignedCall.of(caller, order.token(), TokenContract.approve(bridge, BigInteger.ZERO)));
+  private Optional<Refused> refusalOf(UnsignedOrder order, AppContracts version) {
+    var spendsEther =
+        order.token().equals(Address.ZERO)
+            && (order.amount().signum() > 0 || order.proceedsToken() == null);
+    if (spendsEther && !order.opensOnchain()) {
+      return Optional.of(
+          new Refused(
+              Refusal.TOKEN_NOT_ACCEPTED, "A signed order cannot spend ether. Open it on chain"));
     }
-    calls.add(
-        UnsignedCall.of(caller, order.token(), TokenContract.approve(order.app(), order.amount())));
-    calls.add(UnsignedCall.of(caller, order.app(), order.data()));
-    if (order.proceedsToken() != null) {
-      calls.add(
-          UnsignedCall.of(
-              caller, order.proceedsToken(), TokenContract.balanceOf(executor).input()));
+    if (!version.hasOnchainOrders()
+        && (order.opensOnchain() || OrderSimulation.involvesEther(order))) {
+      return Optional.of(
+          new Refused(
+              Refusal.WRONG_SPENDER,
+              "Version %d of Orders has no on-chain orders, and takes no fee in ether. Name a newer spender"
+                  .formatted(version.version())));
     }
-    return new UnsignedXt(List.of(new UnsignedLeg(order.chainId(), calls)), null, sender);
-  }
-
-  private boolean hasApprovedBridge(UnsignedOrder order) {
-    return network
-            .rollup(order.chainId())
-            .read(order.token(), TokenContract.allowance(order.user(), bridge))
-            .signum()
-        > 0;
-  }
-
-  private RelayResult price(UnsignedOrder order, PreparedXt prepared) {
-    var legs = requireNonNull(prepared.legs());
-    var results = legs.getFirst().results().reversed();
-    var atHome = OrderGas.AT_HOME + Objects.requireNonNullElse(order.signatureGas(), 0L) * 3 / 2;
-    var cost = OrderCost.of(legs);
-    for (var leg : legs) {
-      cost = cost.plus(leg, 0, leg.chainId().equals(order.chainId()) ? atHome : OrderGas.ELSEWHERE);
+    // The amount and the fee together must fit a uint256.
+    if (order.amount().bitLength() > 255) {
+      return Optional.of(new Refused(Refusal.BALANCE_TOO_LOW, "The order's amount is too large"));
     }
-    var costWithMargin = cost.withMargin();
-    var quote =
-        new OrderQuote(
-            terms.feeFor(order.chainId(), order.feeToken(), costWithMargin),
-            terms.feeFor(order.chainId(), order.feeToken(), cost),
-            results.get(order.proceedsToken() == null ? 0 : 1).returnData(),
-            prepared.quote());
     return terms
-        .refusalOf(costWithMargin)
-        .map(RelayResult.class::cast)
-        .or(() -> funds.refusalOf(costWithMargin.maxByChain()))
-        .or(() ->
-            order.proceedsToken() == null
-                ? refusalForBalance(order, quote.fee())
-                : refusalForProceeds(results.getFirst().returnData(), quote.fee()))
-        .orElse(new RelayResult.Quoted(quote));
+        .refusalOf(order.chainId(), order.feeToken())
+        .or(() -> deployments.refusalOf(order.chainId(), version, order.app(), order.data()));
+  }
+
+  private RelayResult price(OrderSimulation simulation) {
+    var order = simulation.calls().order();
+    var rate = settings.rateOf(order.chainId(), order.feeToken()).orElseThrow();
+    var nominalFee = order.proceedsToken() == null ? rate.min(BigInteger.ONE) : BigInteger.ZERO;
+    return switch (simulation.run(nominalFee)) {
+      case Fails(var reason) when order.token().equals(Address.ZERO) ->
+          refusalForBalance(order, nominalFee).orElse(new RelayResult.WouldFail(reason));
+      case Fails(var reason) -> new RelayResult.WouldFail(reason);
+      case Succeeds first -> price(simulation, first);
+    };
+  }
+
+  private RelayResult price(OrderSimulation simulation, Succeeds first) {
+    var order = simulation.calls().order();
+    var costWithMargin = first.cost().withMargin();
+    var fee = terms.feeFor(order.chainId(), order.feeToken(), costWithMargin);
+    var refusal =
+        terms
+            .refusalOf(costWithMargin)
+            .map(RelayResult.class::cast)
+            .or(() -> funds.refusalOf(costWithMargin.maxByChain()))
+            .or(() ->
+                order.proceedsToken() == null
+                    ? refusalForBalance(order, fee)
+                    : first.proceeds().flatMap(it -> refusalForProceeds(it, fee)));
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    return switch (first.dependsOnFee() && fee.signum() > 0 ? simulation.run(fee) : first) {
+      case Fails fails ->
+          proceedsIn(fails)
+              .flatMap(it -> refusalForProceeds(it, fee))
+              .orElse(new RelayResult.WouldFail(fails.reason()));
+      case Succeeds exact ->
+          new RelayResult.Quoted(
+              new OrderQuote(
+                  fee,
+                  terms.feeFor(order.chainId(), order.feeToken(), first.cost()),
+                  exact.returnData(),
+                  order.opensOnchain() ? refundFeeOf(order, simulation.calls().input(fee)) : null,
+                  exact.quote()));
+    };
+  }
+
+  /** Returns the fee for a refund's highest gas limit, about twice what it usually needs. */
+  private BigInteger refundFeeOf(UnsignedOrder order, BigInteger input) {
+    var chain = order.chainId();
+    var cost = new RefundCost(chain, reads.pricesAfter(chain, reads.head(chain)));
+    var rate = settings.rateOf(chain, order.token()).orElse(BigInteger.ZERO);
+    return cost.of(RefundCost.MAX_GAS).feeAt(rate).min(input).min(MAX_REFUND_FEE);
   }
 
   /** Checks that the user can pay the order's amount plus the fee, which the simulation omits. */
   private Optional<RelayResult> refusalForBalance(UnsignedOrder order, BigInteger fee) {
-    if (fee.signum() == 0) {
+    var isEther = order.token().equals(Address.ZERO);
+    if (fee.signum() == 0 && !isEther) {
       return Optional.empty();
     }
+    var node = network.rollup(order.chainId());
     var balance =
-        network.rollup(order.chainId()).read(order.token(), TokenContract.balanceOf(order.user()));
+        isEther
+            ? node.balance(order.user()).amount()
+            : node.read(order.token(), TokenContract.balanceOf(order.user()));
     return balance.compareTo(order.amount().add(fee)) >= 0
         ? Optional.empty()
         : Optional.of(
-            new RelayResult.Refused(
-                RelayResult.Refusal.BALANCE_TOO_LOW,
-                "The order needs %s of the token and a fee of %s, but the user has %s"
-                    .formatted(order.amount(), fee, balance)));
+            new Refused(
+                Refusal.BALANCE_TOO_LOW,
+                "The order needs %s %s and a fee of %s, but the user has %s"
+                    .formatted(order.amount(), isEther ? "wei" : "of the token", fee, balance)));
   }
 
-  /** Checks that the executor's balance after the app's call covers the fee. */
-  private static Optional<RelayResult> refusalForProceeds(Bytes balance, BigInteger fee) {
-    var proceeds =
-        new BigInteger(1, balance.slice(0, Math.min(balance.size(), AbiWord.SIZE)).toArray());
+  /** Returns the proceeds of an order that fails because they do not cover its fee. */
+  private static Optional<BigInteger> proceedsIn(Fails fails) {
+    var data = fails.reason().revertData();
+    return data != null
+            && Revert.of(data) instanceof Revert.Custom(var name, var arguments)
+            && name.equals("FeeAboveAmount")
+        ? Optional.of(new BigInteger(arguments.getLast().value()))
+        : Optional.empty();
+  }
+
+  private static Optional<RelayResult> refusalForProceeds(BigInteger proceeds, BigInteger fee) {
     return proceeds.compareTo(fee) >= 0
         ? Optional.empty()
         : Optional.of(
-            new RelayResult.Refused(
-                RelayResult.Refusal.BALANCE_TOO_LOW,
+            new Refused(
+                Refusal.BALANCE_TOO_LOW,
                 "The fee is %s, but the app pays only %s to the user's executor"
                     .formatted(fee, proceeds)));
   }

@@ -3,6 +3,7 @@ package network.superblock.relayer;
 import static java.util.Objects.requireNonNull;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -25,6 +26,7 @@ import network.superblock.client.XtException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.relayer.KeyPool.Borrower;
@@ -59,8 +61,13 @@ public final class OrderRelay {
   private static final Busy WILL_TRY_AGAIN =
       new Busy(
           "The order has not committed yet, and the relayer will keep trying. Retry the request");
-  private static final Overloaded NO_KEY =
+  static final Overloaded NO_KEY =
       new Overloaded("The relayer has no signing key available for this order. Back off and retry");
+
+  /** The response if a simulation has shown that the keys which were free do not suit the order. */
+  private static final Overloaded NO_SUITABLE_KEY =
+      new Overloaded("The relayer has no signing key for this order's rollups. Back off and retry");
+
   private static final Refused NONCE_TAKEN =
       new Refused(Refusal.NONCE_TAKEN, "Another order of yours has this nonce");
   private static final Logger log = LoggerFactory.getLogger(OrderRelay.class);
@@ -72,6 +79,7 @@ public final class OrderRelay {
   private record Ready(Relay.Xt xt, Outbox.SignedXt body, OrderCost cost, boolean isSimulated) {}
 
   private final OrderTerms terms;
+  private final Deployments deployments;
   private final OrderXts xts;
   private final UnsimulatedOrders unsimulated;
   private final KeyPool keys;
@@ -84,6 +92,7 @@ public final class OrderRelay {
 
   OrderRelay(
       RelayerProperties settings,
+      Deployments deployments,
       KeyPool keys,
       KeyFunds funds,
       Outbox outbox,
@@ -93,8 +102,9 @@ public final class OrderRelay {
       JsonMapper json,
       InstantSource clock) {
     this.terms = new OrderTerms(settings);
+    this.deployments = deployments;
     this.xts = new OrderXts(settings, clock);
-    this.unsimulated = new UnsimulatedOrders(settings, nodes, clock);
+    this.unsimulated = new UnsimulatedOrders(nodes, clock);
     this.keys = keys;
     this.funds = funds;
     this.outbox = outbox;
@@ -116,23 +126,44 @@ public final class OrderRelay {
             signed.chainId(),
             signed.user(),
             signed.permit().nonce());
-    Supplier<RelayResult> work =
-        () -> {
-          var lock = outbox.lockOf(request);
-          if (!acquire(lock)) {
-            return NO_RESPONSE;
-          }
-          try {
-            return receive(request, caller, signed);
-          } catch (ApiException.Refused e) {
-            return NetworkFailures.ofClosedQueue(e);
-          } finally {
-            lock.unlock();
-          }
-        };
+    Supplier<RelayResult> work = () -> locked(request, () -> receive(request, caller, signed));
     return Mono.fromFuture(
             () -> CompletableFuture.supplyAsync(work, Thread::startVirtualThread), true)
         .timeout(ApiLimits.RELAYER_TIMEOUT, Mono.just(NO_RESPONSE));
+  }
+
+  /** Submits one xT for an on-chain order, unless it has one that may commit or has. Blocks. */
+  RelayResult fill(Hash32 id, AuthorizedOrder.Opened opened) {
+    var nonce = new BigInteger(1, id.toArray());
+    var request = new Relay.Request(id, Relay.Kind.ORDER, opened.chainId(), opened.user(), nonce);
+    // An on-chain order has no HTTP caller, so the quotas of keys and simulations apply to its
+    // user.
+    var caller = opened.user().toString();
+    return locked(
+        request,
+        () -> {
+          var sameNonce = withNonceOf(request);
+          var known = sameNonce.stream().filter(it -> it.id().equals(id)).findFirst();
+          if (known.isPresent() && !(known.get().state() instanceof Relay.Ended)) {
+            return WILL_TRY_AGAIN;
+          }
+          var relay = RelayLifecycle.receiveFill(request, caller, known, clock.instant());
+          return attempt(relay, opened, sameNonce, false);
+        });
+  }
+
+  private RelayResult locked(Relay.Request request, Supplier<RelayResult> work) {
+    var lock = outbox.lockOf(request);
+    if (!acquire(lock)) {
+      return NO_RESPONSE;
+    }
+    try {
+      return work.get();
+    } catch (ApiException.Refused e) {
+      return NetworkFailures.ofClosedQueue(e);
+    } finally {
+      lock.unlock();
+    }
   }
 
   private static boolean acquire(ReentrantLock lock) {
@@ -148,8 +179,13 @@ public final class OrderRelay {
     var sameNonce = withNonceOf(request);
     var known = sameNonce.stream().filter(it -> it.id().equals(request.id())).findFirst();
     if (known.isEmpty() || known.get().state() instanceof Relay.Ended) {
+      var contracts = deployments.versionOf(signed.spender());
+      if (contracts.isEmpty()) {
+        return Deployments.UNKNOWN_SPENDER;
+      }
       var received = RelayLifecycle.receive(request, caller, known, clock.instant());
-      var result = attempt(received, signed, sameNonce, true);
+      var order = new AuthorizedOrder.Signed(signed, contracts.get());
+      var result = attempt(received, order, sameNonce, true);
       // If an xT without a simulation has failed, the user gets the result of a simulation.
       return outbox
           .open(request.id())
@@ -190,8 +226,10 @@ public final class OrderRelay {
 
   /** Gives an accepted order its next xT. Its simulation shows whether the order is at fault. */
   private RelayResult retry(Relay relay) {
-    var signed = json.readValue(outbox.requestOf(relay).toArray(), SignedOrder.class);
-    var result = attempt(relay, signed, withNonceOf(relay.request()), false);
+    var stored = table.details(relay.id()).blockOptional().orElseThrow();
+    var signed = json.readValue(stored.request().toArray(), SignedOrder.class);
+    var order = new AuthorizedOrder.Signed(signed, deployments.versionOfStored(stored.spender()));
+    var result = attempt(relay, order, withNonceOf(relay.request()), false);
     return switch (result) {
       case Refused(var refusal, var detail)
           when refusal == Refusal.FEE_TOO_LOW || refusal == Refusal.TOO_MUCH_GAS ->
@@ -207,8 +245,9 @@ public final class OrderRelay {
   }
 
   private RelayResult attempt(
-      Relay relay, SignedOrder signed, List<Relay> sameNonce, boolean isNew) {
-    var refusal = terms.refusalOf(signed, clock.instant());
+      Relay relay, AuthorizedOrder authorized, List<Relay> sameNonce, boolean isNew) {
+    var refusal =
+        terms.refusalOf(authorized, clock.instant()).or(() -> deployments.refusalOf(authorized));
     if (refusal.isPresent()) {
       return refusal.get();
     }
@@ -225,25 +264,26 @@ public final class OrderRelay {
     // An order that pays from its proceeds needs no balance, so anybody could invent users for it.
     // Its failures count against its caller alone.
     var namesUser =
-        !signed.order().paysFromProceeds() && sameNonce.stream().allMatch(it -> it.aborts() == 0);
-    var user = namesUser ? signed.user() : null;
-    var needs = new TreeMap<>(Map.of(signed.chainId(), KeyFunds.ANY_ETHER));
-    if (signed.order().receiveAtLeast().signum() > 0
-        && terms.serves(signed.order().receiveChainId())) {
-      needs.put(signed.order().receiveChainId(), KeyFunds.ANY_ETHER);
+        !authorized.order().paysFromProceeds()
+            && sameNonce.stream().allMatch(it -> it.aborts() == 0);
+    var user = namesUser ? authorized.user() : null;
+    var needs = new TreeMap<>(Map.of(authorized.chainId(), KeyFunds.ANY_ETHER));
+    if (authorized.order().receiveAtLeast().signum() > 0
+        && terms.serves(authorized.order().receiveChainId())) {
+      needs.put(authorized.order().receiveChainId(), KeyFunds.ANY_ETHER);
     }
     for (var i = 0; i < KEYS_TO_TRY; i++) {
       var key = keys.take(Borrower.of(relay), needs);
       if (key.isEmpty()) {
-        break;
+        return funds.refusalOf(needs).orElse(i == 0 ? NO_KEY : NO_SUITABLE_KEY);
       }
       try {
-        var result = send(relay, signed, key.get().address(), user, isNew);
+        var result = send(relay, authorized, key.get().address(), user, isNew);
         if (!(result instanceof WouldFail(var reason))
             || reason.cause() != VoteRefusal.Cause.INVALID_TRANSACTION) {
           return result;
         }
-        var chain = reason.chains().stream().findFirst().orElse(signed.chainId());
+        var chain = reason.chains().stream().findFirst().orElse(authorized.chainId());
         if (!terms.serves(chain)) {
           return terms.notServed(chain);
         }
@@ -252,7 +292,7 @@ public final class OrderRelay {
         keys.giveBack(key.get());
       }
     }
-    return funds.refusalOf(needs).orElse(NO_KEY);
+    return funds.refusalOf(needs).orElse(NO_SUITABLE_KEY);
   }
 
   private Wei skipKey(Address key, ChainId chain) {
@@ -291,22 +331,22 @@ public final class OrderRelay {
    * @param isNew whether the order is not accepted yet, so that an overload refuses it
    */
   private RelayResult send(
-      Relay relay, SignedOrder signed, Address key, @Nullable Address user, boolean isNew) {
+      Relay relay, AuthorizedOrder authorized, Address key, @Nullable Address user, boolean isNew) {
     var latest = clock.instant().plus(RelayLifecycle.XT_LIFETIME).truncatedTo(ChronoUnit.SECONDS);
-    var deadline = signed.deadline().isBefore(latest) ? signed.deadline() : latest;
-    var calls = xts.calls(signed, key, deadline);
+    var deadline = authorized.deadline().isBefore(latest) ? authorized.deadline() : latest;
+    var calls = xts.calls(authorized, key, deadline);
     var quote =
         isNew && user != null
-            ? unsimulated.quoteOf(relay.caller(), signed)
+            ? unsimulated.quoteOf(relay.caller(), authorized)
             : Optional.<XtQuote>empty();
     Ready ready;
     try {
       // Ask the queue before reading the rollup, so that a refusal for overload is cheap.
       var quoted =
           quote.flatMap(it ->
-              fromQuote(relay, signed, calls.withQuote(it))
-                  .filter(xt -> !xt.reusesQuote() || unsimulated.isValid(signed, it)));
-      var prepared = quoted.orElseGet(() -> simulate(relay, signed, calls));
+              fromQuote(relay, authorized, calls.withQuote(it))
+                  .filter(xt -> !xt.reusesQuote() || unsimulated.isValid(authorized, it)));
+      var prepared = quoted.orElseGet(() -> simulate(relay, authorized, calls));
       var xt = xts.sign(calls, prepared);
       var body =
           new Outbox.SignedXt(XtSubmission.of(xt), user, requireNonNull(prepared.binding()).hash());
@@ -319,17 +359,17 @@ public final class OrderRelay {
     } catch (XtException.NotSigned e) {
       return refusalOf(e);
     }
-    return submit(relay, signed, ready, isNew);
+    return submit(relay, authorized, ready, isNew);
   }
 
-  private PreparedXt simulate(Relay relay, SignedOrder signed, UnsignedXt calls) {
+  private PreparedXt simulate(Relay relay, AuthorizedOrder authorized, UnsignedXt calls) {
     var prepared = prepare(relay, calls);
-    if (signed.approval() == null || !prepared.wouldCommit()) {
+    if (!authorized.hasTokenPermit() || !prepared.wouldCommit()) {
       return prepared;
     }
     var raised = OrderXts.withHigherTip(calls, prepared);
     return Optional.ofNullable(prepared.quote())
-        .flatMap(quote -> fromQuote(relay, signed, raised.withQuote(quote)))
+        .flatMap(quote -> fromQuote(relay, authorized, raised.withQuote(quote)))
         .orElseGet(() -> prepare(relay, raised));
   }
 
@@ -338,9 +378,10 @@ public final class OrderRelay {
    * the order, which only a simulation may decide, because a quote overstates the cost and may be
    * wrong.
    */
-  private Optional<PreparedXt> fromQuote(Relay relay, SignedOrder signed, UnsignedXt calls) {
+  private Optional<PreparedXt> fromQuote(
+      Relay relay, AuthorizedOrder authorized, UnsignedXt calls) {
     return Optional.of(prepare(relay, calls))
-        .filter(it -> !it.reusesQuote() || terms.refusalOf(signed, costOf(it)).isEmpty());
+        .filter(it -> !it.reusesQuote() || terms.refusalOf(authorized, costOf(it)).isEmpty());
   }
 
   private PreparedXt prepare(Relay relay, UnsignedXt calls) {
@@ -352,18 +393,17 @@ public final class OrderRelay {
   }
 
   /** Stores and submits an order's xT if its fee covers it. Waits for one that is not simulated. */
-  private RelayResult submit(Relay relay, SignedOrder signed, Ready ready, boolean isNew) {
+  private RelayResult submit(Relay relay, AuthorizedOrder authorized, Ready ready, boolean isNew) {
     var cost = ready.cost();
-    var refusal = terms.refusalOf(signed, cost);
+    var refusal = terms.refusalOf(authorized, cost);
     if (refusal.isPresent()) {
       return refusal.get();
     }
     if (!keys.confirm(ready.xt().sender(), cost.maxByChain())) {
-      return NO_KEY;
+      return NO_SUITABLE_KEY;
     }
-    var request = Bytes.of(json.writeValueAsBytes(signed.withQuote(null)));
     var event = new RelayEvent.Signed(ready.xt(), cost.maxByChain());
-    var started = outbox.start(relay, request, event, ready.body());
+    var started = outbox.start(relay, payloadOf(authorized), event, ready.body());
     var submitted =
         ready.isSimulated()
             ? outbox.submit(started, ready.body())
@@ -378,6 +418,17 @@ public final class OrderRelay {
       return new Overloaded(problem.get().detail());
     }
     return WILL_TRY_AGAIN;
+  }
+
+  private Outbox.Payload payloadOf(AuthorizedOrder order) {
+    // The spender has its own column, because the previous release refuses unknown JSON fields.
+    var request =
+        switch (order) {
+          case AuthorizedOrder.Signed(var it, _) ->
+              Bytes.of(json.writeValueAsBytes(it.withQuote(null).withSpender(null)));
+          case AuthorizedOrder.Opened _ -> Bytes.EMPTY;
+        };
+    return new Outbox.Payload(request, order.contracts().orders().bytes());
   }
 
   private static Refused refusalOf(XtException.NotSigned refusal) {

@@ -4,13 +4,12 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Optional;
 import network.superblock.api.ApiLimits;
-import network.superblock.api.order.SignedOrder;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.relayer.RelayResult.Refusal;
 import network.superblock.relayer.RelayResult.Refused;
 
-/** Decides whether the relayer takes an order. Quotes and signed orders pass the same checks. */
+/** Decides whether the relayer takes an order. Quotes and all orders pass the same checks. */
 record OrderTerms(RelayerProperties settings) {
 
   /** Checks that the relayer supports an order's source rollup and fee token. */
@@ -43,29 +42,29 @@ record OrderTerms(RelayerProperties settings) {
   }
 
   /** Checks that an order's simulated gas cost is within the limit and covered by its fee. */
-  Optional<Refused> refusalOf(SignedOrder signed, OrderCost cost) {
-    var fee = feeFor(signed.chainId(), signed.feeToken(), cost);
+  Optional<Refused> refusalOf(AuthorizedOrder authorized, OrderCost cost) {
+    var fee = feeFor(authorized.chainId(), authorized.feeToken(), cost);
     return refusalOf(cost)
         .or(() ->
-            signed.order().fee().compareTo(fee) < 0
+            authorized.order().fee().compareTo(fee) < 0
                 ? refused(
                     Refusal.FEE_TOO_LOW,
                     "The order's fee is %s, and its gas costs %s now"
-                        .formatted(signed.order().fee(), fee))
+                        .formatted(authorized.order().fee(), fee))
                 : Optional.empty());
   }
 
-  /** Checks a signed order before the relayer spends a simulation on it. */
-  Optional<Refused> refusalOf(SignedOrder signed, Instant now) {
-    var ofToken = refusalOf(signed.chainId(), signed.feeToken());
+  /** Checks an order before the relayer spends a simulation on it. */
+  Optional<Refused> refusalOf(AuthorizedOrder authorized, Instant now) {
+    var ofToken = refusalOf(authorized.chainId(), authorized.feeToken());
     if (ofToken.isPresent()) {
       return ofToken;
     }
-    if (!signed.order().relayer().equals(settings.feeRecipient())) {
+    if (!authorized.order().relayer().equals(settings.feeRecipient())) {
       return refused(
           Refusal.WRONG_RELAYER, "The order's relayer must be " + settings.feeRecipient());
     }
-    if (signed.deadline().isBefore(now.plus(ApiLimits.MIN_ORDER_LIFETIME))) {
+    if (authorized.deadline().isBefore(now.plus(ApiLimits.MIN_ORDER_LIFETIME))) {
       return refused(
           Refusal.DEADLINE_TOO_NEAR,
           "The order has expired, or will in less than %d seconds. Sign a new one"

@@ -5,13 +5,11 @@ import static java.util.Objects.requireNonNull;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.client.XtSigner;
-import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
@@ -19,14 +17,11 @@ import network.superblock.protocol.message.XtRequest;
 /** Turns orders into xTs that the relayer's keys sign and pay for. Thread-safe. */
 final class OrderXts {
 
-  private final Address orders;
   private final XtSigner signer;
 
   OrderXts(RelayerProperties settings, InstantSource clock) {
-    var mailbox = settings.mailbox();
-    this.orders = OrdersContract.address(mailbox);
     this.signer =
-        new XtSigner(mailbox, settings.signingKeys(), clock)
+        new XtSigner(settings.mailbox(), settings.signingKeys(), clock)
             .withMaxFee(new Wei(settings.maxCost()));
   }
 
@@ -34,10 +29,10 @@ final class OrderXts {
    * Returns the unsigned xT that executes an order on its source rollup. The queue adds the legs on
    * other rollups when it prepares the xT.
    */
-  UnsignedXt calls(SignedOrder signed, Address sender, Instant deadline) {
-    var calls = List.of(UnsignedCall.of(sender, orders, signed.execution()));
+  UnsignedXt calls(AuthorizedOrder order, Address sender, Instant deadline) {
+    var calls = List.of(UnsignedCall.of(sender, order.contracts().orders(), order.execution()));
     return new UnsignedXt(
-        List.of(new UnsignedLeg(signed.chainId(), calls)), deadline.getEpochSecond(), sender);
+        List.of(new UnsignedLeg(order.chainId(), calls)), deadline.getEpochSecond(), sender);
   }
 
   /**

@@ -80,6 +80,22 @@ final class Outbox {
    */
   record SignedXt(XtSubmission body, @Nullable Address user, Hash32 binding) {}
 
+  /**
+   * What the relayer needs to give a request another xT.
+   *
+   * @param request a signed order as JSON, or a raw transaction
+   * @param spender the address of an order's contract
+   */
+  record Payload(Bytes request, Bytes spender) {
+
+    /** Leaves the stored payload as it is. */
+    static final Payload NONE = of(Bytes.EMPTY);
+
+    static Payload of(Bytes transaction) {
+      return new Payload(transaction, Bytes.EMPTY);
+    }
+  }
+
   private record Nonce(Relay.Kind kind, ChainId chain, Address account, BigInteger value) {}
 
   private final LoadingCache<Nonce, ReentrantLock> locks =
@@ -217,7 +233,7 @@ final class Outbox {
    * other effects are left to the caller.
    */
   Step advance(Relay relay, RelayEvent event) {
-    var step = store(relay, event, Bytes.EMPTY, "");
+    var step = store(relay, event, Payload.NONE, "");
     if (step.effect() == Effect.SUBMIT) {
       return new Step(submit(step.relay(), signedXtOf(relay)).relay(), Effect.NONE);
     }
@@ -229,13 +245,13 @@ final class Outbox {
 
   /** Stores a transaction that must wait for its nonce. */
   void hold(Relay relay, Bytes request) {
-    var _ = store(relay, new RelayEvent.Held(), request, "");
+    var _ = store(relay, new RelayEvent.Held(), Payload.of(request), "");
   }
 
   /** Stores a request with its new xT, which the caller then passes to {@link #submit}. */
-  Relay start(Relay relay, Bytes request, RelayEvent.Signed event, SignedXt xt) {
+  Relay start(Relay relay, Payload payload, RelayEvent.Signed event, SignedXt xt) {
     Failpoints.reach("relayer.xt-signed");
-    return store(relay, event, request, json.writeValueAsString(xt)).relay();
+    return store(relay, event, payload, json.writeValueAsString(xt)).relay();
   }
 
   /**
@@ -295,7 +311,7 @@ final class Outbox {
     }
   }
 
-  private Step store(Relay before, RelayEvent event, Bytes request, String signedXt) {
+  private Step store(Relay before, RelayEvent event, Payload payload, String signedXt) {
     var step = RelayLifecycle.on(before, event, clock.instant());
     var after = step.relay();
     if (after.version() == before.version()) {
@@ -303,7 +319,7 @@ final class Outbox {
     }
     reloading.readLock().lock();
     try {
-      write(after, request, signedXt);
+      write(after, payload, signedXt);
       open.put(after);
       spending.put(after, clock.instant());
       if (before.state() instanceof Relay.InFlight it
@@ -317,13 +333,15 @@ final class Outbox {
     return step;
   }
 
-  private void write(Relay relay, Bytes request, String signedXt) {
+  private void write(Relay relay, Payload payload, String signedXt) {
     // A write that fails may still have happened. So its key is reserved, and its nonce and cost
     // count, until a reload has shown the truth.
     keys.keep(relay);
     try {
       var row = new JsonRows(List.of(RelayRow.of(relay)));
-      if (!table.store(row, request, signedXt, clock.instant()).blockOptional().orElse(false)) {
+      var stored =
+          table.store(row, payload.request(), payload.spender(), signedXt, clock.instant());
+      if (!stored.blockOptional().orElse(false)) {
         throw new UnavailableException("another process has changed " + relay.id());
       }
     } catch (RuntimeException e) {

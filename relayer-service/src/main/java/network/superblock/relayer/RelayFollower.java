@@ -36,13 +36,17 @@ import reactor.core.scheduler.Schedulers;
 
 /**
  * Polls the queue and the rollups for the open relays, and runs the steps that follow. It also
- * monitors the balances of the relayer's keys.
+ * monitors the balances of the relayer's keys, and runs the loops for on-chain orders.
  */
 @Component
 final class RelayFollower implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(RelayFollower.class);
   private static final Duration POLL = Duration.ofMillis(500);
+
+  /** How often a rollup is asked for a new block, which may open orders. */
+  private static final Duration BLOCK_POLL = Duration.ofMillis(250);
+
   private static final Duration BALANCE_INTERVAL = Duration.ofSeconds(5);
 
   /** How often the outbox is reloaded, to find what a process that this one replaced has stored. */
@@ -62,6 +66,10 @@ final class RelayFollower implements ServiceTask {
   private final SponsoredTxRelay sponsoredTxs;
   private final RollupNodes nodes;
   private final KeyFunds funds;
+  private final Deployments deployments;
+  private final OrderScanner scanner;
+  private final OrderFiller filler;
+  private final OrderRefunder refunder;
   private final InstantSource clock;
 
   RelayFollower(
@@ -72,6 +80,10 @@ final class RelayFollower implements ServiceTask {
       SponsoredTxRelay sponsoredTxs,
       RollupNodes nodes,
       KeyFunds funds,
+      Deployments deployments,
+      OrderScanner scanner,
+      OrderFiller filler,
+      OrderRefunder refunder,
       InstantSource clock) {
     this.settings = settings;
     this.outbox = outbox;
@@ -80,6 +92,10 @@ final class RelayFollower implements ServiceTask {
     this.sponsoredTxs = sponsoredTxs;
     this.nodes = nodes;
     this.funds = funds;
+    this.deployments = deployments;
+    this.scanner = scanner;
+    this.filler = filler;
+    this.refunder = refunder;
     this.clock = clock;
   }
 
@@ -92,6 +108,10 @@ final class RelayFollower implements ServiceTask {
       var chain = new ChainId(id);
       repeat("retrying requests on rollup " + id, POLL, () -> followWaiting(chain).subscribe());
       repeat("reading balances on rollup " + id, BALANCE_INTERVAL, () -> funds.read(chain));
+      repeat("finding contracts on rollup " + id, BALANCE_INTERVAL, () -> deployments.read(chain));
+      repeat("finding orders on rollup " + id, BLOCK_POLL, () -> findOrders(chain));
+      repeat("filling orders on rollup " + id, POLL, () -> filler.fillDue(chain).subscribe());
+      repeat("refunding orders on rollup " + id, POLL, () -> refunder.refundDue(chain));
     }
   }
 
@@ -121,6 +141,12 @@ final class RelayFollower implements ServiceTask {
             relay.isSponsored()
                 ? new RelayEvent.NonceRead(requireNonNull(next.get(relay.request().account())))
                 : new RelayEvent.Polled());
+  }
+
+  private void findOrders(ChainId chain) {
+    if (scanner.scan(chain)) {
+      filler.fillDue(chain).subscribe();
+    }
   }
 
   /** Lists the open relays on which no thread is working. */
@@ -171,6 +197,7 @@ final class RelayFollower implements ServiceTask {
     var before = clock.instant().minus(RelayRepository.RETENTION);
     Mono.defer(() -> table.prune(before)).repeat().takeUntil(count -> count == 0).blockLast();
     table.forgetCallers(clock.instant().minus(SponsorSpending.PERIOD)).block();
+    scanner.prune(before);
   }
 
   /** Runs a blocking task periodically. A failed run is retried within seconds. */

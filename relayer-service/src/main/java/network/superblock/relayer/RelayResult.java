@@ -39,6 +39,8 @@ public sealed interface RelayResult {
     TOO_MUCH_GAS,
     SINGLE_CHAIN,
     REFUSED_BY_NETWORK,
-    NONCE_TAKEN
+    NONCE_TAKEN,
+    WRONG_SPENDER,
+    VERSION_NOT_DEPLOYED
   }
 }

@@ -24,13 +24,14 @@ import org.springframework.validation.annotation.Validated;
  * @param network the network's base URL
  * @param apiKey needed if the network's submission is not public
  * @param mailbox the network's mailbox, from which the addresses of the router and Orders follow
- * @param keys private keys in hex; each pays for one xT at a time, on all of {@code chains}
+ * @param keys private keys in hex; each pays for one xT at a time, on all of {@code chains}. The
+ *     last one sends the refunds of on-chain orders
  * @param chains the rollups on which the keys have ether
  * @param feeRecipient gets the fees; it needs no ether, and its key can stay offline
- * @param fees the tokens that the relayer accepts
+ * @param fees the tokens that the relayer accepts besides ether
  * @param otherTokensFree whether it relays orders in all other tokens free of charge
  * @param maxCost the most wei that the gas and L1 fees of one order may cost, on all rollups
- *     together
+ *     together. It is also each rollup's hourly budget for refunds that do not pay for themselves
  */
 @Validated
 @ConfigurationProperties("relayer")
@@ -74,6 +75,7 @@ public record RelayerProperties(
         .filter(fee -> fee.chain == chain.value() && fee.token.equals(token))
         .map(Fee::perEther)
         .findFirst()
+        .or(() -> Optional.of(OrderCost.ETHER).filter(_ -> token.equals(Address.ZERO)))
         .or(() -> otherTokensFree ? Optional.of(BigInteger.ZERO) : Optional.empty());
   }
 

@@ -168,7 +168,7 @@ final class Sponsor {
   /** Returns whether the sponsor would take a transaction of this type, recipient and gas limit. */
   boolean covers(Transaction body) {
     return SponsoredTxForm.mayBeSponsored(body, mailbox)
-        && sponsored.covers(body.recipient())
+        && sponsored.covers(body.recipient(), mailbox)
         && body.gasLimit() <= SponsoredTxGas.HIGHEST;
   }
 
@@ -178,7 +178,7 @@ final class Sponsor {
       throw JsonRpcException.refused(
           "a transaction can be sponsored only with type 0, 1 or 2, and without the mailbox in its access list");
     }
-    if (!sponsored.covers(body.recipient())) {
+    if (!sponsored.covers(body.recipient(), mailbox)) {
       throw JsonRpcException.refused(
           "this call crosses rollups, and the relayer does not sponsor its contract; use an order or the SDK");
     }
@@ -386,7 +386,8 @@ final class Sponsor {
     // Check the budget and store the cost as one step, so that two xTs cannot use the same rest.
     synchronized (this) {
       requireBudget(relay.caller(), costs);
-      return new Wrapped(outbox.start(relay, sponsoredTx.raw(), event, body), body);
+      return new Wrapped(
+          outbox.start(relay, Outbox.Payload.of(sponsoredTx.raw()), event, body), body);
     }
   }
 

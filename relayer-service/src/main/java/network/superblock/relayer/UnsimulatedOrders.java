@@ -6,10 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.XtQuote;
-import network.superblock.contracts.OrdersContract;
-import network.superblock.ethereum.Address;
 import network.superblock.relayer.jsonrpc.RollupNodes;
 
 /**
@@ -28,35 +25,35 @@ final class UnsimulatedOrders {
   private final Cache<String, Instant> lastFailures =
       Caffeine.newBuilder().maximumSize(MAX_CALLERS).build();
 
-  private final Address orders;
   private final RollupNodes nodes;
   private final InstantSource clock;
 
-  UnsimulatedOrders(RelayerProperties settings, RollupNodes nodes, InstantSource clock) {
-    this.orders = OrdersContract.address(settings.mailbox());
+  UnsimulatedOrders(RollupNodes nodes, InstantSource clock) {
     this.nodes = nodes;
     this.clock = clock;
   }
 
   /** Returns the quote that may replace the simulation of a new order; empty if there is none. */
-  Optional<XtQuote> quoteOf(String caller, SignedOrder signed) {
+  Optional<XtQuote> quoteOf(String caller, AuthorizedOrder order) {
     // A token's permit or a smart wallet's signature could call a contract that imitates the
     // mailbox's error before the signature is verified.
-    if (signed.approval() != null
+    if (!(order instanceof AuthorizedOrder.Signed(var signed, var contracts))
+        || order.hasTokenPermit()
         || signed.signature().size() > KEY_SIGNATURE_SIZE
         || isDistrusted(caller)) {
       return Optional.empty();
     }
-    return OrderGas.quoteOf(signed, orders);
+    return OrderGas.quoteOf(signed, contracts.orders());
   }
 
   /**
    * Returns whether the signature, the nonce and the funds of an order with a quote are valid. One
    * {@code eth_call} shows that, because the order reaches the mailbox only after these checks.
    */
-  boolean isValid(SignedOrder signed, XtQuote quote) {
+  boolean isValid(AuthorizedOrder order, XtQuote quote) {
     var gas = quote.calls().getFirst().gas().limit();
-    return nodes.reachesMailbox(signed.chainId(), orders, signed.execution(), gas);
+    return nodes.reachesMailbox(
+        order.chainId(), order.contracts().orders(), order.execution(), gas);
   }
 
   /** Records that the xT of a caller's order has ended without a commit. */

@@ -1,6 +1,6 @@
 /**
- * Turns users' signed orders and wallets' transactions into xTs, and pays for their gas. It uses
- * only the network's public API. See docs/operators/relayer.md.
+ * Turns users' orders and wallets' transactions into xTs, and pays for their gas. It uses only the
+ * network's public API. See docs/operators/relayer.md.
  *
  * <p>Both kinds of request follow one state machine, {@code RelayLifecycle}. The {@code Outbox}
  * stores each change before it submits or cancels an xT. {@code RelayFollower} polls the queue and
@@ -11,6 +11,10 @@
  * a key that has ether. The queue simulates the order and proposes an unsigned xT. {@code
  * OrderRelay} copies only the nonces, gas, fees and calls of {@code serve} from that proposal, and
  * signs the xT if the fee covers the {@code OrderCost}.
+ *
+ * <p>{@code OrderScanner} finds the orders that users open on chain, and {@code EscrowLifecycle}
+ * decides what is due for each. {@code OrderFiller} passes it to {@code OrderRelay} like a signed
+ * order, and after its deadline {@code OrderRefunder} returns its input.
  *
  * <p>A wallet's transaction comes through {@code WalletRpc} to {@code SponsoredTxRelay}. If it
  * calls another rollup, {@code Sponsor} signs an xT around it, within the sponsor's budget.

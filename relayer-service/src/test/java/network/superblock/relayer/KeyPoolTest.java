@@ -34,17 +34,42 @@ class KeyPoolTest {
   private static final Map<ChainId, Wei> AC = Map.of(Samples.A, Wei.of(1), C, Wei.of(1));
   private static final Map<ChainId, Wei> BC = Map.of(Samples.B, Wei.of(1), C, Wei.of(1));
 
+  /** Has eight keys for xTs, and one for refunds. */
   private final KeyPool ofEight =
       poolWith(
           settings(
               List.of(Samples.A, Samples.B, C),
               false,
-              IntStream.rangeClosed(1, 8).mapToObj(Samples::key).toArray(String[]::new)));
+              IntStream.rangeClosed(1, 9).mapToObj(Samples::key).toArray(String[]::new)));
+
   private final KeyPool pool = poolOf(key(1), key(2), key(3));
 
   @Test
   void eachKeyIsLentOnce() {
     assertThat(takeAll()).containsExactly(FIRST, SECOND, THIRD);
+  }
+
+  @Test
+  void aSmallPoolSharesItsLastKeyBetweenXtsAndRefunds() {
+    assertThat(pool.takeForRefunds(Samples.A).map(SigningKey::address)).contains(THIRD);
+    assertThat(pool.takeForRefunds(Samples.B)).isPresent();
+    pool.endRefunds(Samples.A);
+    assertThat(takeAll()).containsExactly(FIRST, SECOND);
+
+    pool.endRefunds(Samples.B);
+    assertThat(takeAll()).containsExactly(THIRD);
+    assertThat(pool.takeForRefunds(Samples.A)).isEmpty();
+  }
+
+  @Test
+  void xtsThatHoldEveryOtherKeyOfALargerPoolDoNotHoldUpRefunds() {
+    var ofFour = poolOf(key(1), key(2), key(3), key(4));
+
+    assertThat(
+            Stream.of("a", "b", "c", "d")
+                .flatMap(it -> ofFour.take(new Borrower(Relay.Kind.ORDER, it), AB).stream()))
+        .hasSize(3);
+    assertThat(ofFour.takeForRefunds(Samples.A)).isPresent();
   }
 
   @Test

@@ -20,6 +20,7 @@ import network.superblock.api.order.SignedOrder;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.XtQuote;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.TokenContract;
@@ -48,6 +49,7 @@ import org.springframework.dao.DataAccessException;
 class OrderRelayIT {
 
   private static final String CALLER = "192.0.2.1";
+  private static final List<AppContracts> VERSIONS = AppContracts.all(Samples.MAILBOX);
   private static final TestRepositories DATABASE =
       new TestRepositories(SharedPostgres.databaseOf(OrderRelayIT.class), RelayerApplication.NAME);
 
@@ -360,6 +362,74 @@ class OrderRelayIT {
     var bridge = BridgeContract.address(Samples.MAILBOX);
     assertThat(requireNonNull(queue.lastCalls.get()).legs().getFirst().calls().get(1).input())
         .isEqualTo(TokenContract.approve(bridge, BigInteger.ZERO));
+  }
+
+  @Test
+  void anOrderWithoutASpenderUsesTheOldestVersionThatIsDeployed() {
+    relayed(ofUser(1));
+    assertThat(calledContract()).isEqualTo(VERSIONS.getLast().orders());
+
+    queue.versions.put(A, VERSIONS);
+    queue.versions.put(Samples.B, VERSIONS);
+    relayer.deployments.read(A);
+    relayed(SIGNED);
+    assertThat(calledContract()).isEqualTo(VERSIONS.getFirst().orders());
+  }
+
+  @Test
+  void aStoredOrderResumesWithItsSpenderAndOneOfTheReleaseWithVersion1() {
+    queue.versions.replaceAll((_, _) -> VERSIONS);
+    end(relayed(SIGNED.withSpender(VERSIONS.getLast().orders())), StatusName.EXPIRED);
+    assertThat(relayer.outbox.requestOf(relayer.stored(SIGNED.id())).toArray())
+        .as("the previous release refuses unknown fields")
+        .asString()
+        .doesNotContain("spender");
+
+    var restarted = relayer.restarted();
+    restarted.follow(Duration.ZERO);
+    assertThat(calledContract()).isEqualTo(VERSIONS.getLast().orders());
+
+    restarted.report(SIGNED.id(), StatusName.EXPIRED);
+    DATABASE.execute("UPDATE relay SET spender = NULL");
+    restarted.follow(Duration.ZERO);
+    assertThat(calledContract()).isEqualTo(VERSIONS.getFirst().orders());
+  }
+
+  @Test
+  void aVersionThatARollupLacksIsRefusedWithItsNameUntilItIsDeployed() {
+    var oldest = VERSIONS.getFirst();
+    var order = SIGNED.withSpender(oldest.orders());
+    var send = BridgeContract.send(Samples.B, Samples.TOKEN, BigInteger.TEN, USER);
+    var transfer =
+        new UnsignedOrder(A, USER, Samples.TOKEN, BigInteger.TEN, oldest.bridge(), send, null);
+    assertThat(post(order)).asString().contains("VERSION_NOT_DEPLOYED", "Rollup 901");
+
+    queue.versions.put(A, VERSIONS);
+    assertThat(List.of(post(order), quote(transfer)))
+        .allSatisfy(it -> assertThat(it).asString().contains("Rollup 902", "version 1"));
+    assertThat(queue.calls).isEmpty();
+
+    queue.versions.put(Samples.B, VERSIONS);
+    relayed(order);
+  }
+
+  @Test
+  void aSpenderMustBeAVersionThatCanRunTheOrder() {
+    var inEther =
+        new UnsignedOrder(A, USER, Address.ZERO, BigInteger.TEN, Samples.APP, Bytes.EMPTY, null);
+
+    assertThat(
+            List.of(
+                post(SIGNED.withSpender(Samples.APP)),
+                quote(route().withSpender(Samples.APP)),
+                quote(route().asOnchain().withSpender(VERSIONS.getFirst().orders()))))
+        .allSatisfy(it -> assertThat(it).asString().contains("WRONG_SPENDER"));
+    assertThat(quote(inEther)).asString().contains("cannot spend ether");
+  }
+
+  private Address calledContract() {
+    return requireNonNull(
+        requireNonNull(queue.lastCalls.get()).legs().getFirst().calls().getFirst().to());
   }
 
   private RelayResult quote(UnsignedOrder order) {

@@ -87,9 +87,7 @@ class OrderTermsTest {
   }
 
   private static Optional<Refusal> refusal(OrderTerms terms, SignedOrder signed) {
-    return terms
-        .refusalOf(signed, NOW)
-        .or(() -> terms.refusalOf(signed, COST))
-        .map(Refused::refusal);
+    var order = Samples.authorized(signed);
+    return terms.refusalOf(order, NOW).or(() -> terms.refusalOf(order, COST)).map(Refused::refusal);
   }
 }

@@ -26,6 +26,7 @@ import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
@@ -42,7 +43,6 @@ import org.junit.jupiter.api.Test;
 class OrderXtsTest {
 
   private static final Address SENDER = SigningKey.fromHex(key(1)).address();
-  private static final Address ORDERS = OrdersContract.address(MAILBOX);
   private static final Instant DEADLINE = NOW.plusSeconds(60);
 
   private final OrderXts xts = new OrderXts(settings(false, key(1)), InstantSource.fixed(NOW));
@@ -62,7 +62,7 @@ class OrderXtsTest {
 
   /** Signs a response in which each transaction has 500,000 gas at this price. */
   private XtRequest sign(SignedOrder order, long feeCap, List<TransactionPosition> unsafeAlone) {
-    var calls = xts.calls(order, SENDER, DEADLINE);
+    var calls = xts.calls(Samples.authorized(order), SENDER, DEADLINE);
     return xts.sign(calls, prepared(calls, feeCap, unsafeAlone));
   }
 
@@ -72,10 +72,11 @@ class OrderXtsTest {
     var deadline =
         Instant.ofEpochSecond(
             Objects.requireNonNullElse(calls.deadline(), DEADLINE.getEpochSecond()));
-    var isOrder = ORDERS.equals(calls.legs().getFirst().calls().getFirst().to());
+    var called = requireNonNull(calls.legs().getFirst().calls().getFirst().to());
+    var isOrder = AppContracts.withOrders(MAILBOX, called).isPresent();
     var serve =
         isOrder
-            ? UnsignedCall.of(sender, ORDERS, OrdersContract.serve(A, List.of(A)))
+            ? UnsignedCall.of(sender, called, OrdersContract.serve(A, List.of(A)))
             : UnsignedCall.of(
                 sender,
                 CallRouterContract.address(Samples.MAILBOX),

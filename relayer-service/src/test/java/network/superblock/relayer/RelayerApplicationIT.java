@@ -4,7 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.boot.test.context.SpringBootTest.WebEnvironment.RANDOM_PORT;
 
 import java.time.InstantSource;
+import java.util.List;
 import network.superblock.api.ApiJson;
+import network.superblock.api.order.OnchainOrderReport;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.relayer.domain.EscrowLifecycle;
+import network.superblock.relayer.domain.EscrowedOrder;
+import network.superblock.relayer.postgres.OnchainOrderRepository;
+import network.superblock.relayer.postgres.OnchainOrderRow;
+import network.superblock.service.postgres.JsonRows;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.ServiceBuilder;
 import network.superblock.testkit.TestNetwork;
@@ -61,6 +70,43 @@ class RelayerApplicationIT {
 
     postOrder(http).expectHeader().location(String.valueOf(first.getLocation()));
     assertThat(QUEUE.calls).filteredOn(call -> call.startsWith("prepare ")).hasSize(1);
+  }
+
+  @Test
+  void reportsAnOnchainOrderOnceItIsStored(
+      @Autowired WebTestClient http, @Autowired OnchainOrderRepository table) {
+    var id = AbiWord.of(7);
+    var terms =
+        new EscrowedOrder.Terms(
+            id,
+            Samples.A,
+            Samples.APP,
+            Samples.USER,
+            Samples.NOW.plusSeconds(9),
+            Samples.TOKEN,
+            Samples.FEE,
+            true);
+    var row =
+        OnchainOrderRow.of(EscrowLifecycle.toRefund(terms), AbiWord.of(8), 0, Bytes.EMPTY, "Late");
+    http.get().uri("/api/v1/orders/7").exchange().expectStatus().isBadRequest();
+    http.get().uri("/api/v1/orders/" + id).exchange().expectStatus().isNotFound();
+
+    table.insert(new JsonRows(List.of(row)), Samples.NOW).block();
+
+    var body =
+        http.get().uri("/api/v1/orders/" + id).exchange().returnResult().getResponseBodyContent();
+    assertThat(ApiJson.MAPPER.readValue(body, OnchainOrderReport.class))
+        .isEqualTo(
+            new OnchainOrderReport(
+                id,
+                Samples.A,
+                Samples.USER,
+                AbiWord.of(8),
+                terms.fillDeadline().getEpochSecond(),
+                OnchainOrderReport.OrderStatus.OPEN,
+                null,
+                "Late",
+                null));
   }
 
   private static WebTestClient.ResponseSpec postOrder(WebTestClient http) {

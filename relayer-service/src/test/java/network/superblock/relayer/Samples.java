@@ -9,6 +9,7 @@ import java.util.List;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.XtQuote;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.OrdersContract.Order;
 import network.superblock.contracts.Permit2.Permit;
 import network.superblock.contracts.Permit2.TokenPermissions;
@@ -60,6 +61,10 @@ final class Samples {
 
   static SignedOrder signed(ChainId chain, Permit permit, Order order) {
     return new SignedOrder(chain, USER, permit, order, SIGNATURE, null);
+  }
+
+  static AuthorizedOrder authorized(SignedOrder signed) {
+    return new AuthorizedOrder.Signed(signed, AppContracts.newest(MAILBOX));
   }
 
   /** Returns the quote of calls on A that reach B. */

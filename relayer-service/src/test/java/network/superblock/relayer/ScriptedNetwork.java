@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import network.superblock.api.ApiJson;
 import network.superblock.api.Problem;
 import network.superblock.api.order.RelayHeaders;
@@ -26,10 +27,14 @@ import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReason;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.StatusName;
@@ -112,6 +117,22 @@ final class ScriptedNetwork implements AutoCloseable {
   /** The problem type of those 503s. */
   volatile String refusal = "overloaded";
 
+  /** The versions of the contracts that each rollup has. */
+  final Map<ChainId, List<AppContracts>> versions =
+      new ConcurrentHashMap<>(
+          Map.of(
+              Samples.A, List.of(AppContracts.newest(Samples.MAILBOX)),
+              Samples.B, List.of(AppContracts.newest(Samples.MAILBOX))));
+
+  /** The real nodes that respond instead of this server. */
+  final Map<ChainId, URI> realNodes = new ConcurrentHashMap<>();
+
+  /** The JSON-RPC requests for which a real node returns an error instead. */
+  volatile Predicate<JsonNode> nodeRefuses = _ -> false;
+
+  /** Whether the queue responds to every request with a 503. */
+  volatile boolean isQueueDown;
+
   private static final Address ORDERS = OrdersContract.address(Samples.MAILBOX);
 
   private final HttpServer server;
@@ -139,7 +160,10 @@ final class ScriptedNetwork implements AutoCloseable {
     var call = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
     if (exchange.getRequestURI().getPath().startsWith("/rpc/")) {
       reads.incrementAndGet();
-      respond(exchange, node(ApiJson.MAPPER.readTree(exchange.getRequestBody())));
+      var chain = new ChainId(Long.parseLong(call));
+      var request = ApiJson.MAPPER.readTree(exchange.getRequestBody());
+      var real = realNodes.get(chain);
+      respond(exchange, real == null ? node(chain, request) : forward(real, request));
       return;
     }
     var headers = exchange.getRequestHeaders();
@@ -151,7 +175,7 @@ final class ScriptedNetwork implements AutoCloseable {
     var waits = query.equals("wait=COMMITTED");
     var isQuote = call.equals("prepare") && !query.contains("signed=true");
     Object response =
-        call.equals(overloaded) || (isQuote && isBusy)
+        isQueueDown || call.equals(overloaded) || (isQuote && isBusy)
             ? problem(refusal, 503)
             : switch (call) {
               case "prepare" -> prepare(ApiJson.MAPPER.readValue(request, UnsignedXt.class));
@@ -166,7 +190,23 @@ final class ScriptedNetwork implements AutoCloseable {
     respond(exchange, response);
   }
 
-  private JsonNode node(JsonNode request) {
+  private JsonNode forward(URI node, JsonNode request) {
+    var response =
+        ApiJson.MAPPER.createObjectNode().put("jsonrpc", "2.0").set("id", request.get("id"));
+    try {
+      if (nodeRefuses.test(request)) {
+        throw JsonRpcException.limitExceeded("too much");
+      }
+      var parameters = request.path("params").valueStream().toArray();
+      return response.set(
+          "result", JsonRpcClient.of(node).forward(request.path("method").asString(), parameters));
+    } catch (JsonRpcException e) {
+      response.putObject("error").put("code", e.code()).put("message", e.nodeMessage());
+      return response;
+    }
+  }
+
+  private JsonNode node(ChainId chain, JsonNode request) {
     var response =
         ApiJson.MAPPER.createObjectNode().put("jsonrpc", "2.0").set("id", request.get("id"));
     var first = request.at("/params/0");
@@ -194,6 +234,11 @@ final class ScriptedNetwork implements AutoCloseable {
         switch (request.path("method").asString()) {
           case "eth_call" -> input.equals(CATCHING) ? closed : request.at("/params/1");
           case "superblock_crossesRollups" -> input.equals(SWALLOWING);
+          case "eth_getCode" ->
+              requireNonNull(versions.get(chain)).stream()
+                      .anyMatch(it -> it.bridge().toString().equals(first.asString()))
+                  ? "0x00"
+                  : "0x";
           case "eth_getTransactionCount" -> next;
           case "eth_sendRawTransaction" -> mempool.add(first.asString());
           case "eth_getBlockByNumber", "eth_getBlockByHash" ->

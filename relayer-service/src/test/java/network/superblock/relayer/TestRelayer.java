@@ -16,7 +16,9 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.relayer.domain.Relay;
+import network.superblock.relayer.jsonrpc.OrderReads;
 import network.superblock.relayer.jsonrpc.RollupNodes;
+import network.superblock.relayer.postgres.OnchainOrderRepository;
 import network.superblock.relayer.postgres.RelayRepository;
 import network.superblock.relayer.postgres.RelayRow;
 import network.superblock.service.postgres.TestRepositories;
@@ -26,7 +28,7 @@ import reactor.core.publisher.Mono;
 /** The relayer's parts around a real Postgres and a scripted network, with a clock of its own. */
 final class TestRelayer implements AutoCloseable {
 
-  final ScriptedNetwork network = new ScriptedNetwork();
+  final ScriptedNetwork network;
   final SimpleMeterRegistry meters = new SimpleMeterRegistry();
 
   /** The names of the repository's methods that were called. */
@@ -40,16 +42,31 @@ final class TestRelayer implements AutoCloseable {
 
   volatile Instant now = Samples.NOW;
   final RelayRepository table;
+  final OnchainOrderRepository onchainOrders;
+  final Deployments deployments;
+  final OrderScanner scanner;
+  final OrderFiller filler;
+  final OrderRefunder refunder;
   final Outbox outbox;
   final OrderQuotes quotes;
   final OrderRelay orders;
   final WalletRpc wallets;
   final RelayFollower follower;
   private final Supplier<Outbox> outboxes;
+  private final Supplier<TestRelayer> processes;
 
   TestRelayer(TestRepositories database, int keyCount, SponsorProperties sponsoring) {
-    database.migrateTo("latest");
-    database.client().sql("DELETE FROM relay").then().block();
+    this(emptied(database), keyCount, sponsoring, new ScriptedNetwork());
+  }
+
+  private TestRelayer(
+      TestRepositories database,
+      int keyCount,
+      SponsorProperties sponsoring,
+      ScriptedNetwork network) {
+    this.network = network;
+    processes = () -> new TestRelayer(database, keyCount, sponsoring, network);
+    onchainOrders = database.of(OnchainOrderRepository.class);
     table = database.of(RelayRepository.class);
     var observed = observed(table);
     var settings =
@@ -70,18 +87,60 @@ final class TestRelayer implements AutoCloseable {
     InstantSource clock = () -> now;
     outboxes = () -> new Outbox(observed, keys, client, ApiJson.MAPPER, clock, meters);
     outbox = outboxes.get();
-    quotes = new OrderQuotes(settings, funds, client);
+    var reads = new OrderReads(settings, nodes);
+    deployments = new Deployments(settings, client);
+    quotes = new OrderQuotes(settings, deployments, funds, client, reads, clock);
     orders =
         new OrderRelay(
-            settings, keys, funds, outbox, observed, nodes, client, ApiJson.MAPPER, clock);
+            settings,
+            deployments,
+            keys,
+            funds,
+            outbox,
+            observed,
+            nodes,
+            client,
+            ApiJson.MAPPER,
+            clock);
     var sponsor =
         new Sponsor(sponsoring, settings, keys, funds, outbox, nodes, client, clock, meters);
     var sponsoredTxs = new SponsoredTxRelay(sponsor, nodes, outbox, observed, client, clock);
     wallets = new WalletRpc(nodes, sponsor, sponsoredTxs);
+    var escrowed = new EscrowedOrders(onchainOrders, observed, reads, clock, meters);
+    scanner = new OrderScanner(settings, reads, onchainOrders, clock);
+    filler = new OrderFiller(settings, escrowed, orders, outbox);
+    refunder = new OrderRefunder(settings, escrowed, keys, outbox, nodes, reads, clock, meters);
     follower =
-        new RelayFollower(settings, outbox, observed, orders, sponsoredTxs, nodes, funds, clock);
+        new RelayFollower(
+            settings,
+            outbox,
+            observed,
+            orders,
+            sponsoredTxs,
+            nodes,
+            funds,
+            deployments,
+            scanner,
+            filler,
+            refunder,
+            clock);
     outbox.reload();
+    var _ = deployments.defaultVersion();
+    network.reads.set(0);
     queries.clear();
+  }
+
+  private static TestRepositories emptied(TestRepositories database) {
+    database.migrateTo("latest");
+    database.execute("DELETE FROM relay; DELETE FROM onchain_order; DELETE FROM scanned_block");
+    return database;
+  }
+
+  /** Returns the process that starts after a crash of this one. */
+  TestRelayer restarted() {
+    var next = processes.get();
+    next.now = now;
+    return next;
   }
 
   /** Lets time pass, and runs one round of the follower's polls. */

@@ -192,7 +192,8 @@ class WalletRpcIT {
     var body = relayer.outbox.signedXtOf(relayer.stored(hash));
 
     assertThatThrownBy(() ->
-            relayer.outbox.start(order, Bytes.EMPTY, new RelayEvent.Signed(xt, Map.of()), body))
+            relayer.outbox.start(
+                order, Outbox.Payload.NONE, new RelayEvent.Signed(xt, Map.of()), body))
         .hasCauseInstanceOf(DuplicateKeyException.class);
   }
 

@@ -40,7 +40,7 @@ public record Relay(
    * Identifies a request.
    *
    * @param id an order's id, or a transaction's hash
-   * @param nonce an order's Permit2 nonce, or a transaction's nonce
+   * @param nonce a signed order's Permit2 nonce, an on-chain order's id, or a transaction's nonce
    */
   public record Request(Hash32 id, Kind kind, ChainId chain, Address account, BigInteger nonce) {}
 

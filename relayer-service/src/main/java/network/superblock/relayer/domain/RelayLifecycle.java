@@ -89,11 +89,26 @@ public final class RelayLifecycle {
    */
   public static Relay receive(
       Relay.Request request, String caller, Optional<Relay> ended, Instant now) {
+    return receive(request, caller, ended, now, now.plus(LONGEST_RELAY));
+  }
+
+  /**
+   * Returns the relay for one attempt to fill an on-chain order. It ends instead of getting a
+   * second xT, because {@link EscrowLifecycle} schedules the attempts. So a release that knows no
+   * on-chain orders can follow it too.
+   */
+  public static Relay receiveFill(
+      Relay.Request request, String caller, Optional<Relay> ended, Instant now) {
+    return receive(request, caller, ended, now, now);
+  }
+
+  private static Relay receive(
+      Relay.Request request, String caller, Optional<Relay> ended, Instant now, Instant giveUpAt) {
     return new Relay(
         request,
         caller,
         now,
-        now.plus(LONGEST_RELAY),
+        giveUpAt,
         ended.map(Relay::aborts).orElse(0),
         Map.of(),
         new Waiting(now),

@@ -14,7 +14,8 @@ import network.superblock.api.order.RelayerTerms;
 import network.superblock.api.order.RelayerTerms.TokenFee;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.order.UnsignedOrder;
-import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.AppContracts;
+import network.superblock.relayer.Deployments;
 import network.superblock.relayer.KeyPool;
 import network.superblock.relayer.OrderQuotes;
 import network.superblock.relayer.OrderRelay;
@@ -34,6 +35,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Serves the relayer's API. See docs/apps/orders.md. */
 @RestController
@@ -49,7 +51,9 @@ class OrderController implements DeclaresProblems {
       new ProblemType(
           "rollup-unavailable", HttpStatus.SERVICE_UNAVAILABLE, "A rollup takes no orders now");
 
-  private final RelayerTerms terms;
+  private final RelayerProperties settings;
+  private final KeyPool keys;
+  private final Deployments deployments;
   private final OrderQuotes quotes;
   private final OrderRelay relay;
   private final MeterRegistry meters;
@@ -57,19 +61,13 @@ class OrderController implements DeclaresProblems {
   OrderController(
       RelayerProperties settings,
       KeyPool keys,
+      Deployments deployments,
       OrderQuotes quotes,
       OrderRelay relay,
       MeterRegistry meters) {
-    this.terms =
-        new RelayerTerms(
-            settings.feeRecipient(),
-            OrdersContract.address(settings.mailbox()),
-            settings.chains(),
-            settings.fees().stream()
-                .map(fee -> new TokenFee(fee.chain(), fee.token(), fee.perEther().toString()))
-                .toList(),
-            settings.otherTokensFree(),
-            keys.addresses());
+    this.settings = settings;
+    this.keys = keys;
+    this.deployments = deployments;
     this.quotes = quotes;
     this.relay = relay;
     this.meters = meters;
@@ -86,14 +84,30 @@ class OrderController implements DeclaresProblems {
 
   @GetMapping("/api/v1/relayer")
   @Operation(summary = "The relayer's addresses, and its rate for each token")
-  RelayerTerms terms() {
-    return terms;
+  Mono<RelayerTerms> terms() {
+    return Mono.fromCallable(deployments::defaultVersion)
+        .subscribeOn(Schedulers.boundedElastic())
+        .map(this::termsWith);
+  }
+
+  private RelayerTerms termsWith(AppContracts defaultVersion) {
+    return new RelayerTerms(
+        settings.feeRecipient(),
+        defaultVersion.orders(),
+        AppContracts.all(settings.mailbox()).stream().map(AppContracts::orders).toList(),
+        settings.chains(),
+        settings.fees().stream()
+            .map(fee -> new TokenFee(fee.chain(), fee.token(), fee.perEther().toString()))
+            .toList(),
+        settings.otherTokensFree(),
+        keys.addresses());
   }
 
   @PostMapping(path = "/api/v1/orders/quote", consumes = "application/json")
   @Operation(
-      summary = "Say what an order would return, and which fee to sign",
-      description = "It checks the order's rollups, token and cost as for a signed order.")
+      summary = "Say what an order would return, and which fee to state",
+      description =
+          "It checks the order's rollups, token and cost as for a signed or opened order.")
   Mono<OrderQuote> quote(@RequestBody UnsignedOrder order, ServerWebExchange exchange) {
     return quotes
         .quote(Caller.of(exchange).name().value(), order)

@@ -26,6 +26,7 @@ public interface RelayRepository extends Repository<RelayRow, Hash32> {
   /** The columns that are too large to keep in memory, or that outlast a relay's state. */
   record Details(
       Bytes request,
+      @Nullable Address spender,
       String signedXt,
       @Nullable XtId xt,
       @Nullable String reason,
@@ -40,7 +41,7 @@ public interface RelayRepository extends Repository<RelayRow, Hash32> {
   @Query("SELECT * FROM relay WHERE open")
   Flux<RelayRow> findByOpenIsTrue();
 
-  @Query("SELECT request, signed_xt, xt, reason, revert_data FROM relay WHERE id = :id")
+  @Query("SELECT request, spender, signed_xt, xt, reason, revert_data FROM relay WHERE id = :id")
   Mono<Details> details(Hash32 id);
 
   /**
@@ -68,6 +69,7 @@ public interface RelayRepository extends Repository<RelayRow, Hash32> {
    *
    * @param row one {@link RelayRow}
    * @param request empty to keep the stored one
+   * @param spender the address of an order's contract, or empty to keep the stored one
    * @param signedXt empty to keep the stored one
    */
   @Modifying
@@ -75,21 +77,22 @@ public interface RelayRepository extends Repository<RelayRow, Hash32> {
       """
       INSERT INTO relay AS r
       SELECT id, kind, chain, account, nonce, version, caller, status, open, aborts, cost, received_at,
-        give_up_at, retry_at, sender, xt, :now, :request, :signedXt
+        give_up_at, retry_at, sender, xt, :now, :request, :signedXt, NULL, NULL,
+        nullif(:spender, ''::bytea)
       FROM jsonb_populate_recordset(NULL::relay, :row)
       ON CONFLICT (id) DO UPDATE SET
         version = excluded.version, caller = excluded.caller, status = excluded.status,
         open = excluded.open, aborts = excluded.aborts, cost = excluded.cost,
         received_at = excluded.received_at, give_up_at = excluded.give_up_at,
         retry_at = excluded.retry_at, sender = excluded.sender, xt = coalesce(excluded.xt, r.xt),
-        changed_at = :now,
+        changed_at = :now, spender = coalesce(excluded.spender, r.spender),
         request = CASE WHEN excluded.open THEN coalesce(nullif(excluded.request, ''), r.request) ELSE '' END,
         signed_xt = CASE WHEN excluded.open THEN coalesce(nullif(excluded.signed_xt, ''), r.signed_xt) ELSE '' END,
         reason = CASE WHEN excluded.signed_xt = '' THEN r.reason END,
         revert_data = CASE WHEN excluded.signed_xt = '' THEN r.revert_data END
       WHERE r.version = excluded.version - 1
       """)
-  Mono<Boolean> store(JsonRows row, Bytes request, String signedXt, Instant now);
+  Mono<Boolean> store(JsonRows row, Bytes request, Bytes spender, String signedXt, Instant now);
 
   /** Records why an attempt failed. A revert is kept until the transaction gets a new xT. */
   @Query(

@@ -58,6 +58,19 @@ class RelayLifecycleTest {
     assertThat(relay.isOpen()).isEqualTo(relay.isSponsored());
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"ABORTED", "EXPIRED"})
+  void theFillOfAnOnchainOrderEndsWithItsXt(StatusName status) {
+    var request = received(Relay.Kind.ORDER).request();
+    relay = RelayLifecycle.receiveFill(request, "caller", Optional.empty(), now);
+    assertThat(on(SIGNED)).isEqualTo(Effect.SUBMIT);
+    on(status);
+    now = now.plus(RelayLifecycle.RETRY_DELAY);
+
+    assertThat(poll()).isEqualTo(Effect.NONE);
+    assertThat(relay.isOpen()).isFalse();
+  }
+
   @Test
   void aTransactionHasAMinuteToCrossOnceItsNonceIsNext() {
     now = now.plusSeconds(600);

@@ -1,5 +1,6 @@
 package network.superblock.client;
 
+import network.superblock.api.order.OnchainOrderReport;
 import network.superblock.api.order.OrderQuote;
 import network.superblock.api.order.RelayedOrder;
 import network.superblock.api.order.RelayerTerms;
@@ -32,6 +33,10 @@ public interface RelayerApi {
    */
   @PostExchange("/orders")
   ResponseEntity<RelayedOrder> relay(@RequestBody SignedOrder order);
+
+  /** Returns the status of an on-chain order. It is not found until the relayer has seen it. */
+  @GetExchange("/orders/{orderId}")
+  OnchainOrderReport order(@PathVariable Hash32 orderId);
 
   /** Returns the status of a transaction that a wallet has sent through the relayer. */
   @GetExchange("/relayer/transactions/{hash}")

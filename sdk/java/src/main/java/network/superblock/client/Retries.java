@@ -51,6 +51,11 @@ final class Retries {
   boolean pause(Duration asked) {
     var pause = asked.plusMillis(ThreadLocalRandom.current().nextLong(spread));
     spread = Math.min(2 * spread, WIDEST_SPREAD_MILLIS);
+    return sleep(pause);
+  }
+
+  /** Sleeps without jitter or backoff, and returns false as {@link #pause} does. */
+  boolean sleep(Duration pause) {
     if (pause.compareTo(remaining()) >= 0) {
       return false;
     }

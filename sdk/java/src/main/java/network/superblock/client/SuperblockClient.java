@@ -2,6 +2,7 @@ package network.superblock.client;
 
 import static java.util.Objects.requireNonNull;
 
+import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -11,15 +12,21 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.network.NetworkReport;
+import network.superblock.api.order.OnchainOrderReport;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.SubmissionReport;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
+import network.superblock.contracts.AppContracts;
+import network.superblock.contracts.OrdersContract.OnchainOrder;
+import network.superblock.contracts.OrdersContract.Order;
+import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.XtId;
@@ -302,13 +309,7 @@ public final class SuperblockClient {
    * @throws XtException.TimedOut if it is unknown by then whether the relayer has the order
    */
   public XtId relay(SignedOrder signed, Duration timeout) {
-    var receiver = signed.order().receiver();
-    var far = signed.order().receiveChainId();
-    if (!far.equals(signed.chainId())
-        && isContract(signed.chainId(), receiver)
-        && !isContract(far, receiver)) {
-      throw new XtException.NoReceiver(receiver, far);
-    }
+    requireReceiver(signed.chainId(), signed.order());
     return submissionOf(signed, new Retries(timeout)).post(null, /* wasPosted= */ false);
   }
 
@@ -346,6 +347,55 @@ public final class SuperblockClient {
         throw new XtException.TimedOut(xt, retries.elapsed(), "its order may get another xT");
       }
     }
+  }
+
+  /**
+   * Builds the calls with which a user opens an on-chain order. Take its fees from the relayer's
+   * {@link RelayerApi#quote quote}, and give it a deadline that is several minutes away.
+   *
+   * @param contracts a version with on-chain orders, such as {@link AppContracts#newest}
+   * @throws XtException.NoReceiver as {@link #relay(SignedOrder)} does
+   * @throws IllegalArgumentException if the rollup has no such contract to take the order's input
+   */
+  public OpenOrder buildOpenOrder(
+      AppContracts contracts, ChainId chain, Address user, OnchainOrder order) {
+    var node = rollup(chain);
+    if (!contracts.hasOnchainOrders() || node.codeAt(contracts.orders()).isEmpty()) {
+      throw new IllegalArgumentException(
+          "rollup %s has no on-chain orders in version %d".formatted(chain, contracts.version()));
+    }
+    requireReceiver(chain, order.order());
+    var allowance =
+        order.token().equals(Address.ZERO)
+            ? BigInteger.ZERO
+            : node.read(order.token(), TokenContract.allowance(user, contracts.orders()));
+    return OpenOrder.of(contracts, chain, user, order, allowance);
+  }
+
+  /**
+   * Waits until an on-chain order is filled, and its xT has the status {@code goal} or a later one.
+   * It trusts the relayer's report.
+   *
+   * @return the order's report, which names no xT if somebody else has filled the order
+   * @throws XtException.Refunded with the reason, if the order has missed its deadline
+   * @throws XtException.Broken if a rollup has lost its leg
+   * @throws XtException.TimedOut if the time runs out first
+   */
+  public OnchainOrderReport waitForOpenOrder(Hash32 orderId, StatusName goal, Duration timeout) {
+    return new OpenOrderFollower(this, timeout).until(orderId, goal);
+  }
+
+  /**
+   * Waits for the on-chain order that a transaction opens, as {@link #waitForOpenOrder(Hash32,
+   * StatusName, Duration)} does.
+   *
+   * @throws IllegalArgumentException if the transaction has reverted, or has not opened exactly one
+   *     order
+   */
+  public OnchainOrderReport waitForOpenOrder(
+      Address mailbox, ChainId chain, Hash32 transaction, StatusName goal, Duration timeout) {
+    var follower = new OpenOrderFollower(this, timeout);
+    return follower.until(follower.idOpenedBy(mailbox, chain, transaction), goal);
   }
 
   /**
@@ -399,6 +449,14 @@ public final class SuperblockClient {
    */
   public Flux<EventReport> events(XtId xt) {
     return Flux.defer(() -> follower(xt).events());
+  }
+
+  private void requireReceiver(ChainId home, Order order) {
+    var receiver = order.receiver();
+    var far = order.receiveChainId();
+    if (!far.equals(home) && isContract(home, receiver) && !isContract(far, receiver)) {
+      throw new XtException.NoReceiver(receiver, far);
+    }
   }
 
   /**

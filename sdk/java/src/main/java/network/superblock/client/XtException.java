@@ -2,6 +2,7 @@ package network.superblock.client;
 
 import java.time.Duration;
 import java.util.Optional;
+import network.superblock.api.order.OnchainOrderReport;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtReport;
 import network.superblock.ethereum.Address;
@@ -72,6 +73,22 @@ public abstract sealed class XtException extends RuntimeException {
     }
   }
 
+  /** An on-chain order was not filled by its deadline, and its input has been refunded. */
+  public static final class Refunded extends XtException {
+    private final transient OnchainOrderReport report;
+
+    Refunded(OnchainOrderReport report) {
+      super(
+          "order %s was refunded.%s"
+              .formatted(report.orderId(), report.reason() == null ? "" : " " + report.reason()));
+      this.report = report;
+    }
+
+    public OnchainOrderReport report() {
+      return report;
+    }
+  }
+
   /** The xT reached a terminal status other than the awaited one, and is not {@link Broken}. */
   public static final class Ended extends XtException {
     private final transient XtReport report;
@@ -119,7 +136,7 @@ public abstract sealed class XtException extends RuntimeException {
       this.xt = xt;
     }
 
-    /** Returns the xT's ID; empty for an order to which the relayer has not responded. */
+    /** Returns the xT's ID; empty for an order that has no known xT. */
     public Optional<XtId> xtId() {
       return Optional.ofNullable(xt);
     }

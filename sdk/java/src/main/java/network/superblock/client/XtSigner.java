@@ -17,6 +17,7 @@ import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.client.XtException.NotSigned;
 import network.superblock.client.XtException.NotSigned.Objection;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
@@ -52,7 +53,7 @@ public final class XtSigner {
   private static final int MAX_SERVE_BYTES = 8 << 10;
 
   /** Contract addresses, equal on all rollups. Cached, since deriving them hashes bytecode. */
-  private record Contracts(Address mailbox, Address router, Address orders) {}
+  private record Contracts(Address mailbox, Address router, List<Address> orders) {}
 
   private final Contracts contracts;
   private final List<Signer> keys;
@@ -73,7 +74,9 @@ public final class XtSigner {
   public XtSigner(Address mailbox, List<? extends Signer> keys, InstantSource clock) {
     this(
         new Contracts(
-            mailbox, CallRouterContract.address(mailbox), OrdersContract.address(mailbox)),
+            mailbox,
+            CallRouterContract.address(mailbox),
+            AppContracts.all(mailbox).stream().map(AppContracts::orders).toList()),
         List.copyOf(keys),
         clock,
         DEFAULT_MAX_FEE,
@@ -202,13 +205,14 @@ public final class XtSigner {
     checkMailbox(added);
     var data = added.data();
     var isRouters = CallRouterContract.isServe(data);
-    var to = isRouters ? contracts.router() : contracts.orders();
+    var servers = isRouters ? List.of(contracts.router()) : contracts.orders();
+    var to = servers.stream().filter(it -> it.toString().equalsIgnoreCase(added.to())).findFirst();
     if (!(isRouters || OrdersContract.isServe(data))
-        || !to.toString().equalsIgnoreCase(added.to())
+        || to.isEmpty()
         || data.size() > MAX_SERVE_BYTES) {
       throw wrong("it adds a call that is no serve, or too long");
     }
-    return UnsignedCall.of(sender, to, data);
+    return UnsignedCall.of(sender, to.get(), data);
   }
 
   private XtBuilder builder(String networkId, long deadline) {

@@ -15,6 +15,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -33,6 +34,9 @@ import network.superblock.api.Problem;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.AdmissionReport;
 import network.superblock.api.xt.EventReport;
+import network.superblock.contracts.AppContracts;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -498,6 +502,86 @@ class SuperblockClientTest {
 
     assertThatThrownBy(() -> client.waitFor(XT, COMMITTED, LONG))
         .isInstanceOf(ApiException.Refused.class);
+  }
+
+  @Test
+  void anOpenOrderIsFollowedFromItsTransactionThroughAnOutageToItsXt() {
+    var mailbox = ORDER.user();
+    var id = Hash32.fromHex("77".repeat(32));
+    var log = "{'address': '%s', 'topics': ['%s', '%s'], 'data': '0x'}";
+    var receipt =
+        "{'transactionHash': '%1$s', 'blockNumber': '0x1', 'blockHash': '%1$s', 'status': '0x1', 'gasUsed': '0x1', 'logs': [%2$s, %3$s]}"
+            .formatted(
+                XT,
+                log.formatted(mailbox, OrdersContract.Open.TOPIC, XT),
+                log.formatted(OrdersContract.address(mailbox), OrdersContract.Open.TOPIC, id));
+    responses.addAll(List.of(rpcResult("null"), rpcResult(receipt)));
+    responses.addAll(List.of(problem(404, "not-found", "Not yet"), overloaded("0")));
+    responses.addAll(List.of(order("OPEN"), order("FILLED"), report(COMMITTED)));
+    streams.add(begun(200, EVENTS, event(1, COMMITTED)));
+
+    var report = client.waitForOpenOrder(mailbox, ORDER.chainId(), Hash32.ZERO, COMMITTED, LONG);
+
+    assertThat(report.xtId()).isEqualTo(XT);
+    assertThat(requests).filteredOn(it -> it.startsWith("/api/v1/orders/" + id)).hasSize(4);
+    assertThat(responses).isEmpty();
+  }
+
+  @Test
+  void aWaitForAnOpenOrderThatIsRefundedOrStillOpenGivesTheReason() {
+    responses.addAll(List.of(order("REFUNDED"), order("OPEN")));
+
+    assertThatThrownBy(() -> client.waitForOpenOrder(Hash32.ZERO, COMMITTED, LONG))
+        .isInstanceOf(XtException.Refunded.class)
+        .hasMessageContaining("Too little");
+    assertThatThrownBy(() -> client.waitForOpenOrder(Hash32.ZERO, COMMITTED, Duration.ZERO))
+        .isInstanceOf(XtException.TimedOut.class)
+        .hasMessageContaining("Too little");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 2", "9, 3", "10, 1"})
+  void anOrderIsOpenedWithOnlyTheApprovalsThatItNeeds(long allowance, int calls) {
+    var user = ORDER.user();
+    var contracts = AppContracts.newest(user);
+    var ten = BigInteger.TEN;
+    var order = new OrdersContract.OnchainOrder(user, ten, ten, 1, ten, ORDER.order());
+    responses.addAll(List.of(rpcResult("'0x00'"), rpcResult("'0x%064x'".formatted(allowance))));
+
+    var open = client.buildOpenOrder(contracts, ORDER.chainId(), user, order);
+
+    assertThat(open.calls()).hasSize(calls).allMatch(it -> it.value() == null);
+    assertThat(open.calls().getLast().input()).isEqualTo(OrdersContract.open(order));
+  }
+
+  @Test
+  void etherIsNeverSentToAnOrdersContractThatIsMissing() {
+    var ten = BigInteger.TEN;
+    var order = new OrdersContract.OnchainOrder(Address.ZERO, ten, ten, 1, ten, ORDER.order());
+    var contracts = AppContracts.newest(ORDER.user());
+    responses.add(rpcResult("'0x'"));
+
+    assertThatThrownBy(() -> client.buildOpenOrder(contracts, ORDER.chainId(), ORDER.user(), order))
+        .hasMessageContaining("rollup 1 has no on-chain orders");
+  }
+
+  private static HttpHandler order(String status) {
+    return whole(
+        200,
+        JSON,
+        """
+        {'orderId': '%1$s', 'chainId': 1, 'user': '%2$s', 'transactionHash': '%1$s', 'fillDeadline': 1,
+         'status': '%3$s', 'xtId': '%1$s', 'reason': 'Too little.'}
+        """
+            .formatted(XT, ORDER.user(), status));
+  }
+
+  private HttpHandler rpcResult(String result) {
+    return exchange -> {
+      var id = ApiJson.MAPPER.readTree(bodies.getLast()).path("id");
+      whole(200, JSON, "{'jsonrpc': '2.0', 'id': %s, 'result': %s}".formatted(id, result))
+          .handle(exchange);
+    };
   }
 
   private static String event(long id, StatusName status) {

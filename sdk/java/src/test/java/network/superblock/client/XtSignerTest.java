@@ -21,6 +21,7 @@ import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.client.XtException.NotSigned;
 import network.superblock.client.XtException.NotSigned.Objection;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
@@ -82,6 +83,15 @@ class XtSignerTest {
             each -> each.body().nonce())
         .containsExactly(
             tuple(APP, DATA, 5L), tuple(ROUTER, SERVE, 5L), tuple(ORDERS, ORDERS_SERVE, 5L));
+  }
+
+  @Test
+  void everyVersionOfOrdersMayServeButItsBridgeMayNot() {
+    for (var version : AppContracts.all(MAILBOX)) {
+      assertThat(sign(response(OWN, transaction(B, version.orders(), ORDERS_SERVE, 0))).chains())
+          .containsExactly(A, B);
+      assertWrong(response(OWN, transaction(B, version.bridge(), ORDERS_SERVE, 0)), "no serve");
+    }
   }
 
   @Test

@@ -13,8 +13,14 @@ import org.jspecify.annotations.Nullable;
  *     prices
  * @param leastFee the same without that margin
  * @param returnData the return data of the contract that the order calls
+ * @param refundFee the refund fee to state in an on-chain order, in the smallest unit of the token
+ *     that it spends; absent for a signed order
  * @param quote lets orders of the same shape skip their simulation; absent if they cannot
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderQuote(
-    BigInteger fee, BigInteger leastFee, Bytes returnData, @Nullable XtQuote quote) {}
+    BigInteger fee,
+    BigInteger leastFee,
+    Bytes returnData,
+    @Nullable BigInteger refundFee,
+    @Nullable XtQuote quote) {}

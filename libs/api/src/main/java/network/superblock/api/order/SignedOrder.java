@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param approval needed only while the user has not allowed Permit2 to spend the token
  * @param quote from the relayer's quote of such an order; the signature does not cover it. If the
  *     relayer uses it instead of a simulation, it responds once the xT has committed or failed
+ * @param spender the version of {@code Orders} that the signed permit names; absent for the {@code
+ *     orders} of the relayer's terms
  */
 public record SignedOrder(
     ChainId chainId,
@@ -35,10 +37,11 @@ public record SignedOrder(
     Order order,
     Bytes signature,
     @Nullable Approval approval,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable XtQuote quote) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable XtQuote quote,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Address spender) {
 
   /** Limits an order's size, because an OP rollup's L1 data fee is not bounded by the gas limit. */
-  static final int MAX_BYTES = 8 << 10;
+  public static final int MAX_BYTES = 8 << 10;
 
   private static final BigInteger LAST_SECOND = BigInteger.valueOf(Instant.MAX.getEpochSecond());
 
@@ -97,7 +100,19 @@ public record SignedOrder(
     }
   }
 
-  /** Creates an order without a quote. */
+  /** Creates an order for the relayer's default spender. */
+  public SignedOrder(
+      ChainId chainId,
+      Address user,
+      Permit2.Permit permit,
+      Order order,
+      Bytes signature,
+      @Nullable Approval approval,
+      @Nullable XtQuote quote) {
+    this(chainId, user, permit, order, signature, approval, quote, null);
+  }
+
+  /** Creates an order without a quote, for the relayer's default spender. */
   public SignedOrder(
       ChainId chainId,
       Address user,
@@ -105,12 +120,17 @@ public record SignedOrder(
       Order order,
       Bytes signature,
       @Nullable Approval approval) {
-    this(chainId, user, permit, order, signature, approval, null);
+    this(chainId, user, permit, order, signature, approval, null, null);
   }
 
   /** Returns the same order with the {@link OrderQuote#quote quote} of its shape, or with none. */
   public SignedOrder withQuote(@Nullable XtQuote other) {
-    return new SignedOrder(chainId, user, permit, order, signature, approval, other);
+    return new SignedOrder(chainId, user, permit, order, signature, approval, other, spender);
+  }
+
+  /** Returns the same order with this spender, or with none. */
+  public SignedOrder withSpender(@Nullable Address other) {
+    return new SignedOrder(chainId, user, permit, order, signature, approval, quote, other);
   }
 
   /** Returns the calldata of the {@code Orders.execute} call that runs this order. */

@@ -1,5 +1,6 @@
 package network.superblock.api.order;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigInteger;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -10,16 +11,20 @@ import org.jspecify.annotations.Nullable;
  * A request for the relayer's quote of an order.
  *
  * @param chainId the rollup that holds the tokens
- * @param user the account that owns the tokens and will sign
+ * @param user the account that owns the tokens, and will sign or open the order
  * @param token the token that the order spends, and in which it pays the fee unless {@code
- *     proceedsToken} is set
+ *     proceedsToken} is set. The zero address stands for ether, which only an on-chain order can
+ *     spend
  * @param amount what the app may take, in the token's smallest unit; the fee comes on top
  * @param app the contract to call
  * @param data the calldata for {@code app}
  * @param signatureGas what a smart wallet needs to check its signature, up to 3,000,000 gas; absent
  *     for an ordinary signature
  * @param proceedsToken the token that the app pays to the user's executor, if the fee is to come
- *     from it
+ *     from it; the zero address stands for ether
+ * @param spender the version of {@code Orders} that will run the order. If absent, it is the {@code
+ *     orders} of the relayer's terms, or the newest version for an on-chain order
+ * @param onchain true if the user will open the order with a transaction instead of signing it
  */
 public record UnsignedOrder(
     ChainId chainId,
@@ -29,7 +34,9 @@ public record UnsignedOrder(
     Address app,
     Bytes data,
     @Nullable Long signatureGas,
-    @Nullable Address proceedsToken) {
+    @Nullable Address proceedsToken,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Address spender,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean onchain) {
 
   private static final int MAX_DATA = SignedOrder.MAX_BYTES - 65;
   private static final long MAX_SIGNATURE_GAS = 3_000_000;
@@ -49,7 +56,20 @@ public record UnsignedOrder(
     }
   }
 
-  /** Creates a request for an order whose fee comes on top of its amount. */
+  /** Creates a request for a signed order with the relayer's default spender. */
+  public UnsignedOrder(
+      ChainId chainId,
+      Address user,
+      Address token,
+      BigInteger amount,
+      Address app,
+      Bytes data,
+      @Nullable Long signatureGas,
+      @Nullable Address proceedsToken) {
+    this(chainId, user, token, amount, app, data, signatureGas, proceedsToken, null, null);
+  }
+
+  /** Creates a request for a signed order whose fee comes on top of its amount. */
   public UnsignedOrder(
       ChainId chainId,
       Address user,
@@ -58,7 +78,24 @@ public record UnsignedOrder(
       Address app,
       Bytes data,
       @Nullable Long signatureGas) {
-    this(chainId, user, token, amount, app, data, signatureGas, null);
+    this(chainId, user, token, amount, app, data, signatureGas, null, null, null);
+  }
+
+  /** Returns the same request for this version of {@code Orders}. */
+  public UnsignedOrder withSpender(Address other) {
+    return new UnsignedOrder(
+        chainId, user, token, amount, app, data, signatureGas, proceedsToken, other, onchain);
+  }
+
+  /** Returns the same request for an order that the user will open on chain. */
+  public UnsignedOrder asOnchain() {
+    return new UnsignedOrder(
+        chainId, user, token, amount, app, data, signatureGas, proceedsToken, spender, true);
+  }
+
+  /** Returns whether the user will open the order on chain. */
+  public boolean opensOnchain() {
+    return Boolean.TRUE.equals(onchain);
   }
 
   /** Returns the token in which the order would pay the relayer. */

@@ -1,0 +1,120 @@
+package network.superblock.relayer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import network.superblock.client.SuperblockClient;
+import network.superblock.contracts.AppContracts;
+import network.superblock.contracts.node.NodeException;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.relayer.RelayResult.Refusal;
+import network.superblock.relayer.RelayResult.Refused;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Knows which versions of {@code Orders} and the bridge each rollup has. Methods may block, and
+ * throw a {@link NodeException}. Thread-safe.
+ */
+@Component
+public final class Deployments {
+
+  static final Refused UNKNOWN_SPENDER =
+      new Refused(
+          Refusal.WRONG_SPENDER,
+          "The order's spender is no version of Orders. GET /api/v1/relayer lists the spenders");
+
+  private final Map<ChainId, List<AppContracts>> deployed = new ConcurrentHashMap<>();
+
+  private final Address mailbox;
+  private final List<ChainId> chains;
+  private final SuperblockClient network;
+
+  Deployments(RelayerProperties settings, SuperblockClient network) {
+    this.mailbox = settings.mailbox();
+    this.chains = settings.chains().stream().map(ChainId::new).toList();
+    this.network = network;
+  }
+
+  /** Looks for the versions that a rollup has lacked so far. */
+  void read(ChainId chain) {
+    var node = network.rollup(chain);
+    // Orders comes first, so a version is complete once its bridge exists.
+    var versions =
+        AppContracts.all(mailbox).stream()
+            .filter(it -> has(chain, it) || !node.codeAt(it.bridge()).isEmpty());
+    deployed.put(chain, versions.toList());
+  }
+
+  /**
+   * Returns the version for an order that names no spender. It is the oldest that any rollup has,
+   * because apps from before the next version name none.
+   */
+  public AppContracts defaultVersion() {
+    if (deployed.isEmpty()) {
+      chains.forEach(this::read);
+    }
+    return AppContracts.all(mailbox).stream()
+        .filter(version -> chains.stream().anyMatch(chain -> has(chain, version)))
+        .findFirst()
+        .orElse(AppContracts.newest(mailbox));
+  }
+
+  /** Finds the version of a request's spender; empty if no version has that address. */
+  Optional<AppContracts> versionOf(@Nullable Address spender) {
+    return spender == null
+        ? Optional.of(defaultVersion())
+        : AppContracts.withOrders(mailbox, spender);
+  }
+
+  /** Returns the version of a stored order. One without a spender is from before version 2. */
+  AppContracts versionOfStored(@Nullable Address spender) {
+    return spender == null
+        ? AppContracts.all(mailbox).getFirst()
+        : versionOf(spender).orElseThrow();
+  }
+
+  /** Checks that an order's rollups have the contracts that it needs. */
+  Optional<Refused> refusalOf(AuthorizedOrder authorized) {
+    var order = authorized.order();
+    var version = authorized.contracts();
+    return refusalOf(authorized.chainId(), version, order.app(), order.data())
+        .or(() ->
+            order.receiveAtLeast().signum() > 0
+                ? refusalOf(order.receiveChainId(), version)
+                : Optional.empty());
+  }
+
+  /** Checks that a rollup has an order's version, and both ends of a transfer have its bridge. */
+  Optional<Refused> refusalOf(ChainId home, AppContracts version, Address app, Bytes data) {
+    var destination = BridgeTransfer.of(data).flatMap(BridgeTransfer::destination);
+    var ends = Stream.concat(Stream.of(home), destination.stream());
+    return refusalOf(home, version)
+        .or(() ->
+            AppContracts.withBridge(mailbox, app)
+                .flatMap(called -> ends.flatMap(it -> refusalOf(it, called).stream()).findFirst()));
+  }
+
+  private Optional<Refused> refusalOf(ChainId chain, AppContracts version) {
+    // If a rollup has not responded yet, the simulation decides.
+    if (!deployed.containsKey(chain) || has(chain, version)) {
+      return Optional.empty();
+    }
+    read(chain);
+    return has(chain, version)
+        ? Optional.empty()
+        : Optional.of(
+            new Refused(
+                Refusal.VERSION_NOT_DEPLOYED,
+                "Rollup %s has not deployed version %d of Orders and the bridge"
+                    .formatted(chain, version.version())));
+  }
+
+  private boolean has(ChainId chain, AppContracts version) {
+    return deployed.getOrDefault(chain, List.of()).contains(version);
+  }
+}

@@ -1,0 +1,233 @@
+package network.superblock.relayer;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import network.superblock.api.order.UnsignedOrder;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.PreparedXt.PredictedResult;
+import network.superblock.api.xt.PreparedXt.PreparedLeg;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.api.xt.XtQuote;
+import network.superblock.api.xt.XtReason;
+import network.superblock.client.SuperblockClient;
+import network.superblock.contracts.TokenContract;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.relayer.jsonrpc.OrderReads;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Simulates an order for its quote. An on-chain order is opened and filled for real. {@code Orders}
+ * would reject a signed order without its signature, so that is simulated step by step. Blocks.
+ *
+ * @param sender sends the fill and the other rollups' legs. The user must not, because senders pass
+ *     as valid receivers
+ */
+record OrderSimulation(
+    QuoteCalls calls,
+    String caller,
+    Address sender,
+    Address feeRecipient,
+    Instant now,
+    SuperblockClient network,
+    OrderReads reads) {
+
+  /** The result of a simulation. */
+  sealed interface Outcome {}
+
+  record Fails(XtReason reason) implements Outcome {}
+
+  /**
+   * The prediction for an order that would commit.
+   *
+   * @param proceeds the executor's balance of the fee token after the app's call, if it was read
+   * @param dependsOnFee whether the order could fail or return something else with another fee
+   */
+  record Succeeds(
+      OrderCost cost,
+      Bytes returnData,
+      Optional<BigInteger> proceeds,
+      boolean dependsOnFee,
+      @Nullable XtQuote quote)
+      implements Outcome {}
+
+  /** Simulates the order with a fee. The first run needs only a nominal one. */
+  Outcome run(BigInteger fee) {
+    // No step can read a balance of ether, and signed orders run as on-chain ones do.
+    return order().opensOnchain() || involvesEther(order()) ? openAndFill(fee) : steps(fee);
+  }
+
+  static boolean involvesEther(UnsignedOrder order) {
+    return order.token().equals(Address.ZERO) || order.feeToken().equals(Address.ZERO);
+  }
+
+  private UnsignedOrder order() {
+    return calls.order();
+  }
+
+  private Outcome openAndFill(BigInteger fee) {
+    var deadline = now.plus(Duration.ofDays(1));
+    var prepared =
+        simulate(
+            resets -> calls.openAndFill(fee, deadline, sender, feeRecipient, resets),
+            Optional.of(calls.contracts().orders())
+                .filter(_ -> !order().token().equals(Address.ZERO)));
+    if (!prepared.wouldCommit()) {
+      return new Fails(requireNonNull(prepared.reason()));
+    }
+    var legs = requireNonNull(prepared.legs());
+    var results = legs.getFirst().results().reversed();
+    var fill = Stream.concat(Stream.of(lastAlone(legs.getFirst())), legs.stream().skip(1)).toList();
+    return new Succeeds(
+        costOf(fill, order().opensOnchain() ? OrderGas.AFTER_FILL : gasOfSignedOrder()),
+        bytesIn(results.getFirst().returnData()),
+        Optional.empty(),
+        order().proceedsToken() != null || (fee.signum() > 0 && isTaxed(calls.input(fee))),
+        null);
+  }
+
+  /** Returns a leg with only its last transaction, which then pays the tips of the whole leg. */
+  private static PreparedLeg lastAlone(PreparedLeg leg) {
+    var last = leg.transactions().getLast();
+    var result = leg.results().getLast();
+    var gas = leg.results().stream().mapToLong(PredictedResult::gasUsed).sum();
+    var tip = Math.ceilDiv(Math.multiplyExact(last.maxPriorityFeePerGas(), gas), result.gasUsed());
+    var alone =
+        new PreparedXt.PreparedTransaction(
+            last.chainId(),
+            last.from(),
+            last.to(),
+            last.value(),
+            last.data(),
+            last.nonce(),
+            last.gas(),
+            last.gasLimit(),
+            last.maxFeePerGas() - last.maxPriorityFeePerGas() + tip,
+            tip,
+            last.accessList());
+    return new PreparedLeg(leg.chainId(), List.of(alone), List.of(result));
+  }
+
+  private Outcome steps(BigInteger fee) {
+    // If the fee comes on top, transfer at least one unit, as some tokens revert on zero transfers.
+    var taken = order().amount().max(calls.input(fee).min(BigInteger.ONE));
+    var prepared = steps(taken, order().data());
+    // A tax makes the executor's step fail, but a user who calls the bridge may have more tokens.
+    var mayBeTaxed = !prepared.wouldCommit() || calls.isUsersOwn();
+    var lowered = mayBeTaxed ? loweredToWhatArrives(fee) : Optional.<Bytes>empty();
+    if (lowered.isPresent()) {
+      prepared = steps(taken, lowered.get());
+    }
+    if (!prepared.wouldCommit()) {
+      return new Fails(requireNonNull(prepared.reason()));
+    }
+    var legs = requireNonNull(prepared.legs());
+    var results = legs.getFirst().results().reversed();
+    var hasProceeds = order().proceedsToken() != null;
+    return new Succeeds(
+        costOf(legs, gasOfSignedOrder()),
+        results.get(hasProceeds ? 1 : 0).returnData(),
+        Optional.of(results.getFirst().returnData())
+            .filter(_ -> hasProceeds)
+            .map(it -> wordAt(0, it)),
+        lowered.isPresent() && !hasProceeds,
+        prepared.quote());
+  }
+
+  private PreparedXt steps(BigInteger taken, Bytes data) {
+    return simulate(
+        resets -> calls.steps(taken, data, resets),
+        Optional.of(order().app()).filter(_ -> calls.isUsersOwn()));
+  }
+
+  /**
+   * Returns the bridge's calldata with the amount that the order's executor would hold, if a tax
+   * makes that less. The bridge lowers the amount itself, but only inside a running order.
+   */
+  private Optional<Bytes> loweredToWhatArrives(BigInteger fee) {
+    var order = order();
+    var input = calls.input(fee);
+    var paid = input.subtract(order.amount());
+    return BridgeTransfer.of(order.data())
+        .filter(_ -> calls.callsBridge() && calls.contracts().hasOnchainOrders())
+        .flatMap(transfer ->
+            reads
+                .balanceAfterTransfer(
+                    order.chainId(), order.token(), order.user(), calls.executor(), input)
+                .map(balance -> transfer.limitedTo(balance.subtract(paid).max(BigInteger.ZERO))))
+        .filter(data -> !data.equals(order.data()));
+  }
+
+  /** Returns whether less than the input reaches an account. Some tokens do not log their tax. */
+  private boolean isTaxed(BigInteger input) {
+    var order = order();
+    return !order.token().equals(Address.ZERO)
+        && reads
+            .balanceAfterTransfer(
+                order.chainId(), order.token(), order.user(), calls.executor(), input)
+            .filter(balance -> balance.compareTo(input) < 0)
+            .isPresent();
+  }
+
+  /**
+   * Simulates calls. If they fail, and the user has an allowance for {@code spender}, it simulates
+   * them again with a reset of that allowance.
+   */
+  private PreparedXt simulate(
+      Function<Boolean, List<UnsignedCall>> withReset, Optional<Address> spender) {
+    // Ask the queue before reading any rollup, so that a refusal for overload is cheap.
+    var prepared = simulate(withReset.apply(false));
+    return prepared.wouldCommit() || spender.filter(this::hasAllowance).isEmpty()
+        ? prepared
+        : simulate(withReset.apply(true));
+  }
+
+  private PreparedXt simulate(List<UnsignedCall> steps) {
+    var xt = new UnsignedXt(List.of(new UnsignedLeg(order().chainId(), steps)), null, sender);
+    return network.xts().prepareFor(caller, /* checkFunds= */ false, xt);
+  }
+
+  private boolean hasAllowance(Address spender) {
+    var allowance = TokenContract.allowance(order().user(), spender);
+    return network.rollup(order().chainId()).read(order().token(), allowance).signum() > 0;
+  }
+
+  private long gasOfSignedOrder() {
+    return OrderGas.AT_HOME + requireNonNullElse(order().signatureGas(), 0L) * 3 / 2;
+  }
+
+  private OrderCost costOf(List<PreparedLeg> legs, long atHome) {
+    var cost = OrderCost.of(legs);
+    for (var leg : legs) {
+      var isHome = leg.chainId().equals(order().chainId());
+      cost = cost.plus(leg, 0, isHome ? atHome : OrderGas.ELSEWHERE);
+    }
+    return cost;
+  }
+
+  /** Decodes the result of {@code fill}. Returns no bytes if the queue has left it out. */
+  private static Bytes bytesIn(Bytes encoded) {
+    var start = 2 * AbiWord.SIZE;
+    if (encoded.size() < start) {
+      return Bytes.EMPTY;
+    }
+    var size = wordAt(1, encoded).min(BigInteger.valueOf(encoded.size() - start));
+    return encoded.slice(start, start + size.intValueExact());
+  }
+
+  private static BigInteger wordAt(int index, Bytes data) {
+    var end = Math.min(data.size(), (index + 1) * AbiWord.SIZE);
+    return new BigInteger(1, data.slice(index * AbiWord.SIZE, end).toArray());
+  }
+}

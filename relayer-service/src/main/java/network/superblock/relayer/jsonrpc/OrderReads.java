@@ -1,0 +1,237 @@
+package network.superblock.relayer.jsonrpc;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static network.superblock.relayer.jsonrpc.RollupNodes.quantity;
+import static network.superblock.relayer.jsonrpc.TransactionJson.hex;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.superblock.contracts.AppContracts;
+import network.superblock.contracts.Multicall3;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.TokenContract;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.block.ContractLog;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.relayer.RelayerProperties;
+import network.superblock.relayer.domain.EscrowEvent.Escrow;
+import network.superblock.relayer.domain.EscrowedOrder;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Reads from the rollups what the relayer needs to find, quote and refund orders. A call blocks,
+ * and fails with a {@link JsonRpcException}. Thread-safe.
+ */
+@Component
+public final class OrderReads {
+
+  /** The OP Stack's {@code GasPriceOracle}. Other rollups have no code there. */
+  private static final String L1_FEE_ORACLE = "0x420000000000000000000000000000000000000f";
+
+  /** The oracle's call for the size of an unsigned refund. */
+  private static final Bytes L1_FEE_OF_REFUND =
+      Keccak256.hash(Bytes.of("getL1FeeUpperBound(uint256)".getBytes(US_ASCII)))
+          .bytes()
+          .slice(0, 4)
+          .concat(AbiWord.of(128).bytes());
+
+  /** Bounds the gas of a token's transfer and two reads of a balance. */
+  private static final long TRANSFER_GAS = 2_000_000;
+
+  /** The parts of a block's header that the relayer uses. */
+  public record Header(BlockRef block, Hash32 parent, Instant time, Wei baseFee) {
+    public long height() {
+      return block.number().value();
+    }
+  }
+
+  /** An {@code Open} event, with the transaction and the number of the block that hold it. */
+  public record OpenLog(ContractLog log, Hash32 transaction, long height) {}
+
+  /**
+   * The prices of an ordinary transaction.
+   *
+   * @param l1Fee the most that a refund pays besides its gas
+   */
+  public record Prices(Wei baseFee, Wei tip, Wei l1Fee) {}
+
+  private final List<String> contracts;
+  private final RollupNodes nodes;
+
+  public OrderReads(RelayerProperties settings, RollupNodes nodes) {
+    this.contracts =
+        AppContracts.all(settings.mailbox()).stream().map(it -> it.orders().toString()).toList();
+    this.nodes = nodes;
+  }
+
+  public Header head(ChainId chain) {
+    return header(chain, "latest").orElseThrow(() -> JsonRpcException.internal("no latest block"));
+  }
+
+  /** Finds the block at a height; empty if the chain is shorter. */
+  public Optional<Header> headerAt(ChainId chain, long height) {
+    return header(chain, hex(height));
+  }
+
+  private Optional<Header> header(ChainId chain, String block) {
+    return Optional.of(nodes.call(chain, "eth_getBlockByNumber", block, false))
+        .filter(it -> !it.isNull())
+        .map(it ->
+            new Header(
+                new BlockRef(new BlockNumber(number(it.path("number"))), hash(it.path("hash"))),
+                hash(it.path("parentHash")),
+                Instant.ofEpochSecond(number(it.path("timestamp"))),
+                new Wei(quantity(it.path("baseFeePerGas")))));
+  }
+
+  /**
+   * Lists the orders that one block opens. Fails if the node that searches logs lacks the block.
+   */
+  public List<OpenLog> openedIn(ChainId chain, BlockRef block) {
+    return opened(chain, Map.of("blockHash", block.hash().toString()));
+  }
+
+  /** Lists the orders that a range of blocks opens, including both ends. */
+  public List<OpenLog> openedIn(ChainId chain, long first, long last) {
+    return opened(chain, Map.of("fromBlock", hex(first), "toBlock", hex(last)));
+  }
+
+  private List<OpenLog> opened(ChainId chain, Map<String, Object> blocks) {
+    var filter = new HashMap<>(blocks);
+    filter.put("address", contracts);
+    filter.put("topics", List.of(OrdersContract.Open.TOPIC.toString()));
+    var logs = nodes.call(chain, "eth_getLogs", filter);
+    if (!logs.isArray()) {
+      throw JsonRpcException.internal("the rollup's response is not a list of logs");
+    }
+    return logs.valueStream()
+        .map(it ->
+            new OpenLog(
+                new ContractLog(
+                    new Address(bytes(it.path("address"))),
+                    it.path("topics").valueStream().map(OrderReads::hash).toList(),
+                    bytes(it.path("data"))),
+                hash(it.path("transactionHash")),
+                number(it.path("blockNumber"))))
+        .toList();
+  }
+
+  /** Returns an order's status in its contract at the latest block. */
+  public Escrow escrowOf(EscrowedOrder.Terms order) {
+    var query = OrdersContract.escrow(order.id());
+    var result = read(order.chain(), order.contract().toString(), query.input());
+    // A reorg may have removed the contract itself.
+    return result.isEmpty() ? Escrow.NONE : Escrow.valueOf(query.read(result).status().name());
+  }
+
+  /** Returns the current prices on top of a block. */
+  public Prices pricesAfter(ChainId chain, Header head) {
+    var tip = new Wei(quantity(nodes.call(chain, "eth_maxPriorityFeePerGas")));
+    var l1Fee =
+        unlessRefused(() -> read(chain, L1_FEE_ORACLE, L1_FEE_OF_REFUND)).orElse(Bytes.EMPTY);
+    return new Prices(head.baseFee(), tip, new Wei(new BigInteger(1, l1Fee.toArray())));
+  }
+
+  /** Estimates a call's gas. Returns empty if the call fails, or needs more than {@code limit}. */
+  public Optional<Long> estimate(ChainId chain, Address from, Address to, Bytes data, long limit) {
+    var call =
+        Map.of(
+            "from",
+            from.toString(),
+            "to",
+            to.toString(),
+            "data",
+            data.toString(),
+            "gas",
+            hex(limit));
+    return unlessRefused(() -> number(nodes.call(chain, "eth_estimateGas", call)))
+        .filter(gas -> gas <= limit);
+  }
+
+  /** Returns an account's next nonce at the latest block. */
+  public long minedNonce(ChainId chain, Address account) {
+    return number(nodes.call(chain, "eth_getTransactionCount", account.toString(), "latest"));
+  }
+
+  /** Returns an account's next nonce, counting the transactions that are not in a block yet. */
+  public long pendingNonce(ChainId chain, Address account) {
+    return number(nodes.call(chain, "eth_getTransactionCount", account.toString(), "pending"));
+  }
+
+  /** Returns whether a transaction is in a block, and has reverted there. */
+  public boolean hasReverted(ChainId chain, Hash32 transaction) {
+    var receipt = nodes.call(chain, "eth_getTransactionReceipt", transaction.toString());
+    return !receipt.isNull() && number(receipt.path("status")) == 0;
+  }
+
+  /**
+   * Returns how much of a token an account would hold after a transfer to it, or empty if the
+   * transfer would fail. For that, one call runs with Multicall3's code at the sender's address.
+   */
+  public Optional<BigInteger> balanceAfterTransfer(
+      ChainId chain, Address token, Address from, Address to, BigInteger amount) {
+    var balance = TokenContract.balanceOf(to);
+    var calls =
+        List.of(
+            new Multicall3.Call(token, true, TokenContract.transfer(to, amount)),
+            new Multicall3.Call(token, true, balance.input()));
+    var call =
+        Map.of(
+            "to", from.toString(),
+            "data", Multicall3.aggregate3(calls).toString(),
+            "gas", hex(TRANSFER_GAS));
+    var overrides = Map.of(from.toString(), Map.of("code", Multicall3.code().toString()));
+    return unlessRefused(() -> bytes(nodes.call(chain, "eth_call", call, "latest", overrides)))
+        .map(Multicall3::resultsIn)
+        .filter(it -> it.stream().allMatch(Multicall3.Result::succeeded))
+        .map(it -> it.getLast().data())
+        .filter(it -> it.size() >= AbiWord.SIZE)
+        .map(balance::read);
+  }
+
+  /** Runs a call, and returns empty if the node responds with an error that is not temporary. */
+  private static <T> Optional<T> unlessRefused(Supplier<T> call) {
+    try {
+      return Optional.of(call.get());
+    } catch (JsonRpcException e) {
+      if (e.isTemporary()) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private Bytes read(ChainId chain, String contract, Bytes data) {
+    var call = Map.of("to", contract, "data", data.toString());
+    return bytes(nodes.call(chain, "eth_call", call, "latest"));
+  }
+
+  private static long number(JsonNode hex) {
+    return quantity(hex).longValueExact();
+  }
+
+  private static Hash32 hash(JsonNode hex) {
+    return new Hash32(bytes(hex));
+  }
+
+  private static Bytes bytes(JsonNode hex) {
+    if (!hex.isString()) {
+      throw JsonRpcException.internal("the rollup's response has no bytes");
+    }
+    return Bytes.fromHex(hex.stringValue());
+  }
+}
