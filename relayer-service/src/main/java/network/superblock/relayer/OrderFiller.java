@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.client.ApiException;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.UntrustedText;
@@ -23,10 +24,15 @@ import reactor.core.publisher.Mono;
 @Component
 final class OrderFiller {
 
-  /** The most attempts that run at a time for one rollup. Each holds a key while it simulates. */
-  static final int CONCURRENCY = 4;
+  /**
+   * The most attempts that run at a time for one rollup. Each holds a key while it simulates. Only
+   * half of them may be retries, so that slow orders which keep failing do not delay new ones.
+   */
+  private static final int CONCURRENCY = 4;
 
   private static final int MAX_REASON_LENGTH = 1_000;
+  private static final RelayResult NETWORK_FAILED =
+      new RelayResult.Busy("The queue did not respond to the relayer, or refused its request");
   private static final Logger log = LoggerFactory.getLogger(OrderFiller.class);
 
   private final Map<ChainId, Set<Hash32>> running = new ConcurrentHashMap<>();
@@ -59,10 +65,12 @@ final class OrderFiller {
       // A step may end during the query, which may then return its order's earlier state.
       var before = List.copyOf(busy);
       if (outbox.isCurrent() && before.size() < CONCURRENCY) {
-        orders.dueForFill(chain, CONCURRENCY).stream()
-            .filter(row -> !before.contains(row.id()))
-            .limit(CONCURRENCY - before.size())
-            .forEach(row -> started.add(start(row, busy)));
+        for (var row : orders.dueForFill(chain, CONCURRENCY)) {
+          var limit = row.attempts() == 0 ? CONCURRENCY : CONCURRENCY / 2;
+          if (!before.contains(row.id()) && busy.size() < limit) {
+            started.add(start(row, busy));
+          }
+        }
       }
     }
     return CompletableFuture.allOf(started.toArray(CompletableFuture<?>[]::new));
@@ -99,6 +107,9 @@ final class OrderFiller {
       var after = hadKey ? step : orders.on(order, new EscrowEvent.Postponed());
       next = explained(row.with(after.order()), result);
       return hadKey;
+    } catch (ApiException e) {
+      next = explained(next, NETWORK_FAILED);
+      throw e;
     } finally {
       orders.store(row, next);
     }
@@ -110,6 +121,9 @@ final class OrderFiller {
           row.failing(clean(reason.summary()), reason.revertData());
       case RelayResult.Refused(_, var detail) -> row.failing(clean(detail), null);
       case RelayResult.Unavailable(var detail) -> row.failing(clean(detail), null);
+      // A passing cause does not replace one that the user can act on.
+      case RelayResult.Busy(var detail) when row.reason() == null ->
+          row.failing(clean(detail), null);
       case RelayResult.Overloaded(var detail) when row.reason() == null ->
           row.failing(clean(detail), null);
       case RelayResult.Overloaded _,

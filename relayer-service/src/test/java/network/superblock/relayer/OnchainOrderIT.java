@@ -34,6 +34,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.relayer.domain.Relay;
 import network.superblock.relayer.postgres.OnchainOrderRow;
@@ -82,7 +83,7 @@ class OnchainOrderIT {
   private long nonces;
 
   OnchainOrderIT() {
-    queue.realNodes.put(A, ANVIL.rpc());
+    queue.realNodes.put(A, JsonRpcClient.of(ANVIL.rpc()));
     relayer.now = NODE.time();
   }
 

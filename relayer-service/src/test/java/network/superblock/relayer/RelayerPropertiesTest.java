@@ -2,6 +2,11 @@ package network.superblock.relayer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.contracts.AppContracts;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -15,6 +20,17 @@ class RelayerPropertiesTest {
 
   @EnableConfigurationProperties({RelayerProperties.class, SponsorProperties.class})
   static final class Settings {}
+
+  @Test
+  void aSponsorThatListsOneVersionOfTheBridgeCoversAll() {
+    var versions = AppContracts.all(Samples.MAILBOX);
+    var sponsor =
+        new SponsorProperties(BigInteger.ONE, List.of(versions.getFirst().bridge()), false, null);
+    var newest = versions.getLast();
+
+    assertThat(sponsor.covers(Optional.of(newest.bridge()), Samples.MAILBOX)).isTrue();
+    assertThat(sponsor.covers(Optional.of(newest.orders()), Samples.MAILBOX)).isFalse();
+  }
 
   @ParameterizedTest
   @CsvSource({

@@ -27,7 +27,7 @@ final class Samples {
   static final Address USER = address(0xa2);
   static final Address APP = address(0xa3);
   static final Address TOKEN = address(0xab);
-  static final Address RECIPIENT = address(0xac);
+  static final Address RECIPIENT = address(0xacac);
   static final BigInteger FEE = BigInteger.valueOf(50);
 
   /** At this rate {@link #FEE} pays for a million gas at 50 wei. */

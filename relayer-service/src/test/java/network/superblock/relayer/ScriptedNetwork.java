@@ -29,6 +29,7 @@ import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReason;
 import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.Multicall3;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -125,7 +126,7 @@ final class ScriptedNetwork implements AutoCloseable {
               Samples.B, List.of(AppContracts.newest(Samples.MAILBOX))));
 
   /** The real nodes that respond instead of this server. */
-  final Map<ChainId, URI> realNodes = new ConcurrentHashMap<>();
+  final Map<ChainId, JsonRpcClient> realNodes = new ConcurrentHashMap<>();
 
   /** The JSON-RPC requests for which a real node returns an error instead. */
   volatile Predicate<JsonNode> nodeRefuses = _ -> false;
@@ -133,7 +134,13 @@ final class ScriptedNetwork implements AutoCloseable {
   /** Whether the queue responds to every request with a 503. */
   volatile boolean isQueueDown;
 
+  private static final String AGGREGATE3 = Multicall3.aggregate3(List.of()).slice(0, 4).toString();
   private static final Address ORDERS = OrdersContract.address(Samples.MAILBOX);
+
+  static {
+    // Without this, each response waits 40 ms for a delayed acknowledgement.
+    System.setProperty("sun.net.httpserver.nodelay", "true");
+  }
 
   private final HttpServer server;
 
@@ -190,7 +197,7 @@ final class ScriptedNetwork implements AutoCloseable {
     respond(exchange, response);
   }
 
-  private JsonNode forward(URI node, JsonNode request) {
+  private JsonNode forward(JsonRpcClient node, JsonNode request) {
     var response =
         ApiJson.MAPPER.createObjectNode().put("jsonrpc", "2.0").set("id", request.get("id"));
     try {
@@ -198,8 +205,7 @@ final class ScriptedNetwork implements AutoCloseable {
         throw JsonRpcException.limitExceeded("too much");
       }
       var parameters = request.path("params").valueStream().toArray();
-      return response.set(
-          "result", JsonRpcClient.of(node).forward(request.path("method").asString(), parameters));
+      return response.set("result", node.forward(request.path("method").asString(), parameters));
     } catch (JsonRpcException e) {
       response.putObject("error").put("code", e.code()).put("message", e.nodeMessage());
       return response;
@@ -227,6 +233,9 @@ final class ScriptedNetwork implements AutoCloseable {
     }
     if (first.path("to").asString("").equals(Samples.TOKEN.toString())) {
       return response.put("result", "0x" + "0f".repeat(32));
+    }
+    if (input.startsWith(AGGREGATE3) && request.path("params").has(2)) {
+      return response.put("result", "0x");
     }
     var next = TransactionJson.hex(nonce);
     var account = Map.of("nonce", next, "balance", TransactionJson.hex(Long.MAX_VALUE));

@@ -196,6 +196,7 @@ public final class OrderReads {
             "gas", hex(TRANSFER_GAS));
     var overrides = Map.of(from.toString(), Map.of("code", Multicall3.code().toString()));
     return unlessRefused(() -> bytes(nodes.call(chain, "eth_call", call, "latest", overrides)))
+        .filter(output -> !output.isEmpty())
         .map(Multicall3::resultsIn)
         .filter(it -> it.stream().allMatch(Multicall3.Result::succeeded))
         .map(it -> it.getLast().data())

@@ -93,11 +93,13 @@ public final class RollupNodes {
               TIMEOUT,
               JsonRpcClient.LARGEST_FORWARDED,
               CallGuard.NONE,
-              RollupNodes::addForwardedFor));
+              call -> identify(call, settings.apiKey())));
     }
   }
 
-  private static okhttp3.Response addForwardedFor(Interceptor.Chain call) throws IOException {
+  /** Names the wallet of a forwarded call. The relayer's own calls get its key's rate limit. */
+  private static okhttp3.Response identify(Interceptor.Chain call, @Nullable String apiKey)
+      throws IOException {
     var request = call.request().newBuilder();
     if (WALLET.isBound()) {
       WALLET
@@ -105,6 +107,8 @@ public final class RollupNodes {
           .identity()
           .getOrEmpty(FORWARDED_FOR)
           .forEach(it -> request.header(FORWARDED_FOR, it));
+    } else if (apiKey != null && !apiKey.isBlank()) {
+      request.header("Authorization", "Bearer " + apiKey.strip());
     }
     return call.proceed(request.build());
   }
