@@ -48,6 +48,8 @@ contract GasReportTest is SignedOrders {
         gold.approve(address(bridge), type(uint256).max);
         vm.prank(user);
         gold.approve(address(permit2), type(uint256).max);
+        vm.prank(user);
+        gold.approve(address(orders), type(uint256).max);
         _commit(_move(), _serve(CHAIN_A, 2));
         _commit(_swap(), _serve(CHAIN_A, 1));
         _commit(_order(0), _serve(CHAIN_A, 1));
@@ -66,11 +68,34 @@ contract GasReportTest is SignedOrders {
         _report("swap", _swap());
         _report("swap through two reserves", _swapThroughReserves());
         _report("swap as an order", _order(1));
+        _reportOnchainOrder();
         bytes[] memory requests = new bytes[](1);
         requests[0] = abi.encodePacked(uint64(CHAIN_B), user, silver, abi.encodeCall(silver.totalSupply, ()));
         _report("readViewResults and runViews", _readViewResults(requests), _runViews(requests));
+        _reportSharedToken();
         mailbox.close();
         vm.snapshotValue("gas", "end, once in a block", lastGas());
+    }
+
+    function _reportOnchainOrder() private {
+        IOrders.OnchainOrder memory it = IOrders.OnchainOrder(address(gold), 1e18, 0, 600, 1, _swapOrder());
+        vm.prank(user);
+        orders.open(it);
+        vm.snapshotValue("gas", "on-chain order: open", lastGas());
+        uint256 state = vm.snapshotState();
+        bytes32 id = orders.orderIdOf(user, it);
+        vm.warp(601);
+        orders.refund(id, RELAYER);
+        vm.snapshotValue("gas", "on-chain order: refund", lastGas());
+        vm.revertToState(state);
+        _report("swap as an on-chain order", Leg(RELAYER, address(orders), abi.encodeCall(orders.fill, (user, it))));
+    }
+
+    /// @dev A token that is locked for several rollups also has a total to update.
+    function _reportSharedToken() private {
+        vm.prank(user);
+        bridge.fill(99999, address(gold), 1);
+        _report("move of a token with two peers", _move());
     }
 
     function _report(string memory name, Leg memory leg) private {
@@ -129,7 +154,11 @@ contract GasReportTest is SignedOrders {
         Signed memory it;
         it.user = user;
         it.permit = IPermit2.PermitTransferFrom(IPermit2.TokenPermissions(address(gold), 1e18), nonce, 1e9);
-        it.order = IOrders.Order(address(bridge), _swap().data, user, CHAIN_A, address(0), 0, RELAYER, 0, false);
+        it.order = _swapOrder();
         return _execute(_sign(it, KEY));
+    }
+
+    function _swapOrder() private view returns (IOrders.Order memory) {
+        return IOrders.Order(address(bridge), _swap().data, user, CHAIN_A, address(0), 0, RELAYER, 0, false);
     }
 }

@@ -4,7 +4,7 @@ pragma solidity ^0.8.37;
 import {ERC20, IERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {Funds} from "../src/bridge/Funds.sol";
 import {ReserveV2} from "../src/bridge/ReserveV2.sol";
-import {RemoteAccount} from "../src/bridge/RemoteAccount.sol";
+import {RemoteAccountV2} from "../src/bridge/RemoteAccountV2.sol";
 import {CallRouter} from "../src/calls/CallRouter.sol";
 import {OrdersV2} from "../src/orders/OrdersV2.sol";
 import {deployApps, OLDER_BRIDGE, OLDER_ORDERS} from "./Apps.sol";
@@ -26,7 +26,7 @@ function deployReserve(address wrapper, address local, uint256 fee) returns (Res
     return ReserveV2(payable(vm.deployCode("ReserveV2", abi.encode(wrapper, local, fee, FUNDER))));
 }
 
-function deployReceiverRule() returns (OrdersV2 orders) {
+function deployOrdersAlone() returns (OrdersV2 orders) {
     (orders,) = deployApps(CallRouter(vm.deployCode("CallRouter", abi.encode(1))), OLDER_ORDERS, OLDER_BRIDGE);
 }
 
@@ -70,9 +70,13 @@ contract WrappedCoin is Coin {
 
 contract Pool {
     function trade(address sold, uint256 takes, address bought, uint256 pays) external payable {
+        tradeFor(sold, takes, bought, pays, msg.sender);
+    }
+
+    function tradeFor(address sold, uint256 takes, address bought, uint256 pays, address to) public payable {
         if (sold == ETHER) sold.pay(msg.sender, msg.value - takes);
         else IERC20(sold).transferFrom(msg.sender, address(this), takes);
-        bought.pay(msg.sender, pays);
+        bought.pay(to, pays);
     }
 }
 
@@ -100,15 +104,15 @@ contract Impostor {
 abstract contract Reserves {
     uint256 internal constant START = 1_000_000;
 
-    OrdersV2 internal rule = deployReceiverRule();
+    OrdersV2 internal rule = deployOrdersAlone();
     address internal wrappedUsd = address(new WrappedCoin(rule));
     address internal usd = address(new Coin());
     address internal wrappedEther = address(new WrappedCoin(rule));
     address[4] internal tokens = [wrappedUsd, usd, ETHER, wrappedEther];
     ReserveV2 internal dollars = deployReserve(wrappedUsd, usd, 10_000);
     ReserveV2 internal ethers = deployReserve(wrappedEther, ETHER, 10_000);
-    RemoteAccount internal hers = RemoteAccount(payable(vm.deployCode("RemoteAccountV2", "")));
-    RemoteAccount internal his = RemoteAccount(payable(vm.deployCode("RemoteAccountV2", "")));
+    RemoteAccountV2 internal hers = new RemoteAccountV2(0);
+    RemoteAccountV2 internal his = new RemoteAccountV2(0);
     Pool internal pool = new Pool();
     Impostor internal impostor = new Impostor();
 
@@ -147,7 +151,7 @@ abstract contract Reserves {
     }
 
     /// @dev Delivers tokens to an account, and has it run a list of calls.
-    function _run(RemoteAccount account, address token, uint256 amount, bytes memory calls)
+    function _run(RemoteAccountV2 account, address token, uint256 amount, bytes memory calls)
         internal
         returns (bool succeeded, bytes memory response)
     {

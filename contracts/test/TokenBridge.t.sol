@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
+import {IERC7674} from "@openzeppelin/contracts/interfaces/draft-IERC7674.sol";
 import {ERC20, IERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {ERC721} from "@openzeppelin/contracts/token/ERC721/ERC721.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
@@ -189,6 +190,41 @@ contract TokenBridgeTest is SignedOrders {
         }
     }
 
+    function test_ATemporaryAllowanceIsSpentFirstAndEndsWithItsTransaction() external {
+        _commit(_out(100), _serveOnB());
+        vm.prank(BOB);
+        goldOnB.approve(address(this), 20);
+
+        vm.assertEq(this.spendTemporarily(30, 10), 40);
+        vm.assertEq(goldOnB.allowance(BOB, address(this)), 20);
+        vm.assertEq(this.spendTemporarily(type(uint256).max, 10), type(uint256).max);
+        vm.expectRevert(abi.encodeWithSignature("ERC20InsufficientAllowance(address,uint256,uint256)", this, 50, 51));
+        this.spendTemporarily(30, 51);
+        vm.assertEq(this.spendTemporarily(30, 35), 15);
+        vm.assertEq(goldOnB.allowance(BOB, address(this)), 15);
+        vm.assertEq(goldOnB.balanceOf(ALICE), 55);
+    }
+
+    /// @return the allowance that is left in this transaction
+    function spendTemporarily(uint256 allowed, uint256 spent) external returns (uint256) {
+        vm.prank(BOB);
+        IERC7674(address(goldOnB)).temporaryApprove(address(this), allowed);
+        goldOnB.transferFrom(BOB, ALICE, spent);
+        return goldOnB.allowance(BOB, address(this));
+    }
+
+    function test_AnOfferOfAWrapperEndsWithItsCall() external {
+        ITokenBridge.Request memory call = _trade(100, 60, 0);
+        ITokenBridge.Call memory offered = call.calls[0];
+        call.calls = new ITokenBridge.Call[](2);
+        (call.calls[0], call.calls[1]) = (offered, _trade(100, 1, 0).calls[0]);
+        call.calls[1].amount = 0;
+
+        bytes memory reason =
+            abi.encodeWithSignature("ERC20InsufficientAllowance(address,uint256,uint256)", shop, 0, 1);
+        _abortOnB(_leg(call), _serveOnB(), reason);
+    }
+
     function test_AnNftIsRefused() external {
         Nft nft = new Nft(ALICE, address(bridge));
         Leg memory leg = Leg(ALICE, address(bridge), abi.encodeCall(bridge.send, (CHAIN_B, address(nft), 7, BOB)));
@@ -259,6 +295,11 @@ contract TokenBridgeTest is SignedOrders {
         vm.assertEq(bytes4(_forge(CHAIN_C, CHAIN_B, 1)), ITokenBridge.NotTheBridgeOf.selector);
         vm.expectPartialRevert(ITokenBridge.NotTheBridgeOf.selector);
         bridge.createWrapper(uint64(CHAIN_B), address(silver), "", "", 0);
+    }
+
+    function test_OnlyOrdersReportsATax() external {
+        vm.expectRevert(abi.encodeWithSignature("NotOrders(address)", this));
+        bridge.noteTax(address(gold), 100, 100);
     }
 
     function test_OnlyTheAdminLimitsTheNetAmountOfAnHour() external {

@@ -19,6 +19,7 @@ interface Vm {
     function assertNotEq(bytes32 left, bytes32 right) external pure;
     function chainId(uint256 id) external;
     function coinbase(address recipient) external;
+    function computeCreateAddress(address creator, uint256 nonce) external pure returns (address);
     function cool(address target) external;
     function deal(address account, uint256 balance) external;
     function deployCode(string calldata artifact, bytes calldata arguments) external returns (address);

@@ -4,6 +4,7 @@ pragma solidity ^0.8.37;
 import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {Mailbox} from "../mailbox/Mailbox.sol";
 import {Funds} from "./Funds.sol";
 import {HourlyLimit} from "./HourlyLimit.sol";
@@ -12,7 +13,8 @@ import {ITokenBridgeV2} from "./ITokenBridgeV2.sol";
 
 /// @title The token bridge's record of each token and peer rollup: its wrapper, what is locked, and its hourly limit.
 /// @notice A token crosses only once the admin has chosen its limit, for this token or by a default. A token adopts the
-/// default at its first transfer, so a later change of the default cannot lift its limit or trap its deposits.
+/// default when it is first locked or its wrapper is created, so a later change of the default cannot lift its limit or
+/// trap its deposits.
 abstract contract BridgeBooks is ITokenBridgeV2 {
     using HourlyLimit for HourlyLimit.Allowance;
 
@@ -27,12 +29,27 @@ abstract contract BridgeBooks is ITokenBridgeV2 {
         Limited
     }
 
+    /// @dev Whether a token was ever locked for a peer, and whether also for another one.
+    enum Listing {
+        None,
+        Alone,
+        Shared
+    }
+
+    /// @dev What is locked of a token for all peers together. While a token has only its first peer, that peer's book
+    /// is the total, and `amount` is unused. This saves a storage write in each transfer.
+    struct Total {
+        bool isListed;
+        uint64 firstPeer;
+        uint256 amount;
+    }
+
     /// @dev The bridge's accounting of one token for one peer rollup. `isIntroduced` is set when a transfer tells the
     /// peer to deploy the token's wrapper, and is cleared when all tokens have returned. Locked tokens do not imply it,
     /// because a donation locks tokens without a transfer.
     struct Book {
         uint232 locked;
-        bool isListed;
+        Listing listing;
         bool isIntroduced;
         Choice choice;
         HourlyLimit.Allowance hourly;
@@ -71,6 +88,7 @@ abstract contract BridgeBooks is ITokenBridgeV2 {
 
     mapping(uint256 peer => mapping(address token => Book)) internal _books;
     mapping(uint256 peer => address[]) internal _listed;
+    mapping(address token => Total) private _totals;
 
     modifier onlyAdmin() {
         require(msg.sender == _mailbox.admin(), NotAdmin(msg.sender));
@@ -157,11 +175,46 @@ abstract contract BridgeBooks is ITokenBridgeV2 {
     /// @dev Returns a token's book for a transfer. Reverts if its limit is not chosen.
     function _openBook(uint256 peer, address token) internal returns (Book storage book) {
         book = _books[peer][token];
-        if (book.choice != Choice.None) return book;
-        uint256 limit = _defaultLimit(peer, token);
-        require(limit != 0, LimitNotChosen(peer, token));
+        require(book.choice != Choice.None || _adoptDefault(peer, book, token), LimitNotChosen(peer, token));
+    }
+
+    /// @dev Gives a token the default limit if it has no limit yet, and returns whether it did.
+    function _adoptDefault(uint256 peer, Book storage book, address token) internal returns (bool) {
+        uint256 limit = book.choice == Choice.None ? _defaultLimit(peer, token) : 0;
+        if (limit == 0) return false;
         _choose(book, limit);
         emit HourlyLimitSet(peer, token, limit);
+        return true;
+    }
+
+    /// @dev Lists a token before it is first locked for a peer.
+    function _list(uint256 peer, Book storage book, address token) internal {
+        _listed[peer].push(token);
+        Total storage total = _totals[token];
+        if (!total.isListed) {
+            (total.isListed, total.firstPeer, book.listing) = (true, SafeCast.toUint64(peer), Listing.Alone);
+            return;
+        }
+        Book storage first = _books[total.firstPeer][token];
+        if (first.listing == Listing.Alone) (first.listing, total.amount) = (Listing.Shared, first.locked);
+        book.listing = Listing.Shared;
+    }
+
+    function _addLocked(Book storage book, address token, uint256 amount) internal {
+        book.locked += SafeCast.toUint232(amount);
+        if (_hasTotal(book, token)) _totals[token].amount += amount;
+    }
+
+    function _subtractLocked(Book storage book, address token, uint256 amount) internal {
+        book.locked -= uint232(amount);
+        // slither-disable-next-line incorrect-equality: a plain transfer cannot change this internal counter.
+        if (book.locked == 0) book.isIntroduced = false;
+        if (_hasTotal(book, token)) _totals[token].amount -= amount;
+    }
+
+    /// @dev Returns what is locked of a listed ERC-20 token for all peers together.
+    function _totalLocked(Book storage book, address token) internal view returns (uint256) {
+        return _hasTotal(book, token) ? _totals[token].amount : book.locked;
     }
 
     function _isLimited(Book storage book) internal view returns (bool) {
@@ -179,6 +232,11 @@ abstract contract BridgeBooks is ITokenBridgeV2 {
 
     function _salt(uint256 chainId, address account) internal pure returns (bytes32) {
         return keccak256(abi.encode(chainId, account));
+    }
+
+    /// @dev Ether needs no total, because the bridge's balance of it cannot shrink.
+    function _hasTotal(Book storage book, address token) private view returns (bool) {
+        return token != Funds.ETHER && book.listing == Listing.Shared;
     }
 
     function _choose(Book storage book, uint256 limit) private {

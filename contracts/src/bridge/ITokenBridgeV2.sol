@@ -14,10 +14,15 @@ interface ITokenBridgeV2 is ITokenBridge {
     error RebasingToken(address token);
 
     /// @notice The bridge holds less of the token than it has locked, so a new deposit would share in that loss.
+    /// `fill` repairs this.
     error TokenShortfall(address token, uint256 held, uint256 locked);
 
     /// @notice The token is a wrapper of an older bridge. Send it home through that bridge.
     error OlderWrapper(address token, address bridge);
+
+    /// @notice An order may call `sendAndCall` only on the bridge of its own version. Another bridge would take the
+    /// order's executor for the owner of the remote account.
+    error BridgeOfAnotherVersion(address bridge);
 
     /// @notice The admin has chosen the hourly limit that ether and wrapped ether start with. Zero means not chosen.
     event EtherLimitSet(uint256 limit);

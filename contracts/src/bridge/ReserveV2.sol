@@ -139,7 +139,8 @@ contract ReserveV2 is ReentrancyGuardTransient {
     }
 
     function _requireReceiver(address to) private view {
-        _receiverRule.requireReceiver(to, local, address(this));
+        require(to != address(this), ReceiverCannotSpend(to));
+        _receiverRule.requireReceiver(to, wrapper, local);
     }
 
     function _receiverRuleOf(address token) private view returns (ReceiverRule) {

@@ -4,7 +4,7 @@ pragma solidity ^0.8.37;
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {Bytes} from "@openzeppelin/contracts/utils/Bytes.sol";
 
-/// @title Finds out what kind of token an untrusted contract is.
+/// @title Reads from an untrusted token, and finds out what kind it is.
 /// @dev A caller cannot make a probe fail by supplying too little gas, because the rest of the transaction would then
 /// run out of gas too.
 library TokenProbes {
@@ -15,6 +15,20 @@ library TokenProbes {
 
     /// @dev The gas limit for calling a function that most tokens lack. A fallback function such as WETH's uses it up.
     uint256 private constant PROBE_GAS = 40_000;
+
+    /// @dev Returns an ERC-20 balance. It costs less than Solidity's call, and a swap reads a dozen balances.
+    function balanceOf(address token, address account) internal view returns (uint256 amount) {
+        assembly ("memory-safe") {
+            mstore(0, 0x70a08231) // balanceOf(address)
+            mstore(32, shr(96, shl(96, account)))
+            if iszero(staticcall(gas(), token, 28, 36, 0, 32)) {
+                returndatacopy(mload(64), 0, returndatasize())
+                revert(mload(64), returndatasize())
+            }
+            if lt(returndatasize(), 32) { revert(0, 0) }
+            amount := mload(0)
+        }
+    }
 
     /// @dev Calls `allowance` to tell an ERC-20 from an ERC-721. An NFT also has `transferFrom` and `balanceOf`, so it
     /// could be deposited but never paid out.

@@ -97,6 +97,12 @@ interface IOrders {
     /// @notice The token charges its sender a fee on top of the amount, so the escrow could never pay it out.
     error TokenTookMore(address token);
 
+    /// @notice Only an order's user may do this.
+    error NotTheUser(address caller);
+
+    /// @notice An order's app or token has no code. The executor raises this error.
+    error AddressEmptyCode(address target);
+
     /// @notice A user has opened an order, and its input is in escrow.
     event Open(bytes32 indexed orderId, address indexed user, OnchainOrder order);
 
@@ -122,6 +128,11 @@ interface IOrders {
     /// @notice Returns an open order's input to its user, after its deadline. Anybody may call this, without an xT.
     /// @param to gets the order's `refundFee`. If the caller is the order's user, it gets the whole input
     function refund(bytes32 orderId, address to) external;
+
+    /// @notice Lets an order's user take any token out of its escrow, once the order can no longer be filled. It is for
+    /// an input that `refund` cannot pay out in one transfer, and for donations and yield. An open order becomes
+    /// refunded, whatever is taken.
+    function rescue(bytes32 orderId, address token, uint256 amount, address to) external;
 
     /// @notice Returns the ID of an on-chain order. It depends on no state, so a reorg does not change it.
     function orderIdOf(address user, OnchainOrder calldata order) external view returns (bytes32);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
+import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Funds} from "../bridge/Funds.sol";
 import {TokenProbes} from "../bridge/TokenProbes.sol";
@@ -29,6 +31,9 @@ abstract contract OrderEscrow is OrderExecution {
     /// @inheritdoc IOrders
     mapping(bytes32 orderId => Escrow) public escrows;
 
+    /// @dev How much of an order's amount did not arrive in its escrow.
+    mapping(bytes32 orderId => uint256) private _taxes;
+
     /// @inheritdoc IOrders
     function open(OnchainOrder calldata order) external payable nonReentrant returns (bytes32 orderId) {
         uint32 deadline = order.fillDeadline;
@@ -42,7 +47,7 @@ abstract contract OrderEscrow is OrderExecution {
         require(escrows[orderId].status == Status.None, OrderExists(orderId));
         escrows[orderId] = Escrow(msg.sender, deadline, Status.Open, order.token, order.refundFee);
         emit Open(orderId, msg.sender, order);
-        _deposit(order.token, escrowOf(orderId), order.amount);
+        _deposit(orderId, order.token, order.amount);
     }
 
     /// @inheritdoc IOrders
@@ -51,18 +56,20 @@ abstract contract OrderEscrow is OrderExecution {
         bytes32 orderId = orderIdOf(user, order);
         _close(orderId, Status.Filled);
         require(block.timestamp <= order.fillDeadline, FillDeadlinePassed(order.fillDeadline));
-        OrderExecutor executor = _executorOf(user);
-        Funded memory it =
-            Funded(user, true, uint256(orderId), executor, order.token, order.amount, address(executor).balance);
-        uint256 held = order.token.heldBy(escrowOf(orderId));
-        if (held > 0) _clone(orderId).pay(order.token, address(executor), held);
+        // slither-disable-next-line uninitialized-local: the next lines fill in the fields.
+        Funded memory it;
+        _prepare(it, user, order.token, order.amount);
+        (it.nonce, it.mayUseAccounts) = (uint256(orderId), true);
+        // Take only what was deposited. Otherwise a donation could change a committed leg that runs again.
+        uint256 deposited = order.token == Funds.ETHER ? order.amount : order.amount - _taxes[orderId];
+        uint256 input = Math.min(deposited, order.token.heldBy(escrowOf(orderId)));
+        if (input > 0) _clone(orderId).pay(order.token, address(it.executor), input);
         return _run(it, order.order);
     }
 
     /// @inheritdoc IOrders
     function refund(bytes32 orderId, address to) external nonReentrant {
-        Escrow memory escrow = _close(orderId, Status.Refunded);
-        require(block.timestamp > escrow.fillDeadline, RefundTooEarly(escrow.fillDeadline));
+        Escrow memory escrow = _expire(orderId);
         requireReceiver(to, escrow.token, escrowOf(orderId));
         uint256 held = escrow.token.heldBy(escrowOf(orderId));
         // The user may name another receiver, because it may be unable to accept ether or the token.
@@ -75,6 +82,22 @@ abstract contract OrderEscrow is OrderExecution {
         _pay(holder, escrow.token, to, fee);
         // A token that rounds its transfers may have left slightly less than `held - fee`.
         _pay(holder, escrow.token, receiver, escrow.token.heldBy(address(holder)));
+    }
+
+    /// @inheritdoc IOrders
+    function rescue(bytes32 orderId, address token, uint256 amount, address to) external nonReentrant {
+        require(msg.sender == escrows[orderId].user, NotTheUser(msg.sender));
+        requireReceiver(to, token, escrowOf(orderId));
+        if (escrows[orderId].status == Status.Open) {
+            address input = _expire(orderId).token;
+            emit Refunded(orderId, msg.sender, input, token == input ? amount : 0, 0);
+        }
+        if (token == Funds.ETHER) return _pay(_clone(orderId), token, to, amount);
+        require(token.code.length > 0, NotAToken(token));
+        // Ignore what the token returns, because some return false from a transfer that succeeds.
+        (bool succeeded, bytes memory response) =
+            _clone(orderId).tryCall(token, abi.encodeCall(IERC20.transfer, (to, amount)));
+        if (!succeeded) LowLevelCall.bubbleRevert(response);
     }
 
     /// @inheritdoc IOrders
@@ -93,13 +116,22 @@ abstract contract OrderEscrow is OrderExecution {
         escrow.status = outcome;
     }
 
-    /// @dev Moves the caller's input into an escrow. Refuses a token that the escrow could not pay out again.
-    // slither-disable-next-line reentrancy-balance: the caller is nonReentrant.
-    function _deposit(address token, address escrow, uint256 amount) private {
+    /// @dev Marks an open order as refunded, and returns the terms of its refund. Reverts until after its deadline.
+    function _expire(bytes32 orderId) private returns (Escrow memory escrow) {
+        escrow = _close(orderId, Status.Refunded);
+        require(block.timestamp > escrow.fillDeadline, RefundTooEarly(escrow.fillDeadline));
+    }
+
+    /// @dev Moves the caller's input into an order's escrow. Refuses an NFT, and a token that takes a fee on top.
+    // slither-disable-next-line reentrancy-balance,reentrancy-benign: the caller is nonReentrant.
+    function _deposit(bytes32 orderId, address token, uint256 amount) private {
+        address escrow = escrowOf(orderId);
         if (token == Funds.ETHER) return token.collect(escrow, amount);
         require(TokenProbes.isErc20(token), NotAToken(token));
-        uint256 before = token.heldBy(msg.sender);
+        (uint256 theirs, uint256 ours) = (token.heldBy(msg.sender), token.heldBy(escrow));
         token.collect(escrow, amount);
-        require(token.heldBy(msg.sender) + amount >= before, TokenTookMore(token));
+        require(token.heldBy(msg.sender) + amount >= theirs, TokenTookMore(token));
+        uint256 arrived = Math.saturatingSub(token.heldBy(escrow), ours);
+        if (arrived < amount) _taxes[orderId] = amount - arrived;
     }
 }

@@ -2,20 +2,24 @@
 pragma solidity ^0.8.37;
 
 import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
-import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {Funds} from "../bridge/Funds.sol";
+import {ITokenBridge} from "../bridge/ITokenBridge.sol";
+import {ITokenBridgeV2} from "../bridge/ITokenBridgeV2.sol";
+import {TokenProbes} from "../bridge/TokenProbes.sol";
 import {CallRouter} from "../calls/CallRouter.sol";
 import {IMailbox} from "../mailbox/IMailbox.sol";
 import {IOrders} from "./IOrders.sol";
+import {ITaxListener} from "./ITaxListener.sol";
 import {OrderExecutor} from "./OrderExecutor.sol";
 import {ReceiverRule} from "./ReceiverRule.sol";
 
 /// @title Executes an order that is authorized, whether by a signature or by a transaction.
 abstract contract OrderExecution is IOrders, ReceiverRule, ReentrancyGuardTransient {
     /// @dev An authorized order's user and input. The input is with the executor.
-    /// @param olderEther the executor's ether before it got the input
+    /// @param older the executor's balance of `token` before it got the input
+    /// @param olderEther its ether at that time
     struct Funded {
         address user;
         bool mayUseAccounts;
@@ -23,6 +27,7 @@ abstract contract OrderExecution is IOrders, ReceiverRule, ReentrancyGuardTransi
         OrderExecutor executor;
         address token;
         uint256 amount;
+        uint256 older;
         uint256 olderEther;
     }
 
@@ -90,8 +95,14 @@ abstract contract OrderExecution is IOrders, ReceiverRule, ReentrancyGuardTransi
     function _run(Funded memory it, Order calldata order) internal returns (bytes memory result) {
         (_user, _mayUseAccounts, _executor) = (it.user, it.mayUseAccounts, address(it.executor));
 
-        // A token may call the relayer when it is paid. So the fee is never paid while the minimum is being measured.
         uint256 forApp = _forApp(it.token, it.amount, order);
+        // Measure a token's tax on the way here, so that the bridge can move what has arrived.
+        uint256 tax = order.app == bridge
+            ? Math.saturatingSub(it.older + it.amount, _balance(it.token, address(it.executor)))
+            : 0;
+        if (tax > 0) ITaxListener(bridge).noteTax(it.token, forApp, tax);
+
+        // A token may call the relayer when it is paid. So the fee is never paid while the minimum is being measured.
         if (!order.feeFromProceeds) _pay(it.executor, it.token, order.relayer, order.fee);
         result = _callForMinimum(it, forApp, order);
         if (order.feeFromProceeds) _pay(it.executor, order.receiveToken, order.relayer, order.fee);
@@ -100,12 +111,25 @@ abstract contract OrderExecution is IOrders, ReceiverRule, ReentrancyGuardTransi
         // Only this order's ether is returned. Otherwise a donation could block a user that does not accept ether.
         _pay(it.executor, Funds.ETHER, it.user, Math.saturatingSub(address(it.executor).balance, it.olderEther));
         _executor = address(0);
+        if (tax > 0) ITaxListener(bridge).noteTax(Funds.ETHER, 0, 0);
         emit OrderExecuted(it.user, it.nonce, order.app, result);
     }
 
-    /// @dev Checks an order's fee, and returns how much of its input the app may spend. If the proceeds pay the fee,
-    /// they must differ from the input, and the receiver must be able to use the rest of them.
+    /// @dev Notes the executor's balances, before it gets an order's input.
+    function _prepare(Funded memory it, address user, address token, uint256 amount) internal {
+        (it.user, it.executor, it.token, it.amount) = (user, _executorOf(user), token, amount);
+        (it.older, it.olderEther) = (_balance(token, address(it.executor)), address(it.executor).balance);
+    }
+
+    /// @dev Checks an order's app and fee, and returns how much of its input the app may spend. If the proceeds pay the
+    /// fee, they must differ from the input, and the receiver must be able to use the rest of them.
     function _forApp(address token, uint256 amount, Order calldata order) internal view returns (uint256) {
+        if (order.app == olderBridge && bytes4(order.data) == ITokenBridge.sendAndCall.selector) {
+            revert ITokenBridgeV2.BridgeOfAnotherVersion(olderBridge);
+        }
+        // Unlike a token, ether would not refuse the zero address.
+        address feeToken = order.feeFromProceeds ? order.receiveToken : token;
+        if (feeToken == Funds.ETHER && order.fee > 0) requireReceiver(order.relayer, feeToken, feeToken);
         if (!order.feeFromProceeds) return _lessFee(amount, order.fee);
         bool isSpent = order.receiveToken == token && amount > 0;
         require(order.receiveChainId == block.chainid && !isSpent, NoProceedsForFee());
@@ -141,7 +165,7 @@ abstract contract OrderExecution is IOrders, ReceiverRule, ReentrancyGuardTransi
     /// @dev Returns a balance, or zero if the token has no code yet: the order may itself deploy a wrapped token.
     function _balance(address token, address account) internal view returns (uint256) {
         if (token == Funds.ETHER) return account.balance;
-        return token.code.length == 0 ? 0 : IERC20(token).balanceOf(account);
+        return token.code.length == 0 ? 0 : TokenProbes.balanceOf(token, account);
     }
 
     /// @dev Calls an order's app, and has the receiver's rollup check the minimum.

@@ -3,6 +3,7 @@ pragma solidity ^0.8.37;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
 import {Funds} from "../bridge/Funds.sol";
 import {IOrders} from "./IOrders.sol";
 
@@ -13,6 +14,8 @@ import {IOrders} from "./IOrders.sol";
 // slither-disable-next-line locked-ether: `pay` and `run` send ether through a library.
 contract OrderExecutor {
     error NotOrders(address caller);
+
+    bytes32 private constant TRUE = bytes32(uint256(1));
 
     address private immutable _orders = msg.sender;
 
@@ -30,9 +33,13 @@ contract OrderExecutor {
         returns (bytes memory result)
     {
         if (token == Funds.ETHER) return Address.functionCallWithValue(app, data, amount);
-        _setAllowance(token, app, amount);
+        // USDT refuses to change an allowance that is not zero, so reset it if the first attempt fails.
+        if (amount == 0 || !_tryApprove(token, app, amount)) {
+            _resetAllowance(token, app);
+            if (amount > 0) _callToken(token, abi.encodeCall(IERC20.approve, (app, amount)));
+        }
         result = Address.functionCall(app, data);
-        _setAllowance(token, app, 0);
+        _resetAllowance(token, app);
     }
 
     /// @notice Makes a call that may fail, and returns its outcome.
@@ -46,19 +53,24 @@ contract OrderExecutor {
         else _callToken(token, abi.encodeCall(IERC20.transfer, (to, amount)));
     }
 
-    /// @dev Sets an ERC-20 allowance. Resets it to zero first, as USDT requires, but only if it is non-zero, because
-    /// BNB rejects approving zero.
-    function _setAllowance(address token, address app, uint256 amount) private {
+    function _tryApprove(address token, address app, uint256 amount) private returns (bool) {
+        // slither-disable-next-line unused-return: the first word is the whole result.
+        (bool succeeded, bytes32 word,) =
+            LowLevelCall.callReturn64Bytes(token, abi.encodeCall(IERC20.approve, (app, amount)));
+        return succeeded && (LowLevelCall.returnDataSize() == 0 || word == TRUE);
+    }
+
+    /// @dev Sets an allowance to zero, but only if it is not, because BNB rejects approving zero.
+    function _resetAllowance(address token, address app) private {
         if (IERC20(token).allowance(address(this), app) > 0) {
             _callToken(token, abi.encodeCall(IERC20.approve, (app, 0)));
         }
-        if (amount > 0) _callToken(token, abi.encodeCall(IERC20.approve, (app, amount)));
     }
 
     /// @dev Calls an ERC-20 function. Accepts an empty result, since tokens such as USDT return nothing.
     function _callToken(address token, bytes memory data) private {
         bytes memory response = Address.functionCall(token, data);
         // slither-disable-next-line incorrect-equality: ERC-20 returns exactly `true`.
-        require(response.length == 0 || bytes32(response) == bytes32(uint256(1)), IOrders.TokenRefused(token));
+        require(response.length == 0 || bytes32(response) == TRUE, IOrders.TokenRefused(token));
     }
 }

@@ -9,21 +9,27 @@ import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
 import {Funds} from "../bridge/Funds.sol";
 import {CallRouter} from "../calls/CallRouter.sol";
+import {BridgeDeployer} from "./BridgeDeployer.sol";
 import {IPermit2, PERMIT2_ADDRESS} from "./IPermit2.sol";
 import {OrderEscrow} from "./OrderEscrow.sol";
 import {OrderExecution} from "./OrderExecution.sol";
-import {ReceiverRule} from "./ReceiverRule.sol";
 
 /// @title Calls an app contract for a user who has signed one Permit2 message, or has opened an order on chain.
 /// @notice The user authorizes a maximum to spend on this rollup, the call, and a minimum to receive on any rollup. The
 /// contract has the same address on every rollup, and no owner. This file checks signed orders, and `OrderEscrow`
 /// on-chain ones. See docs/apps/orders.md.
-contract OrdersV2 is OrderEscrow {
+contract OrdersV2 is OrderEscrow, BridgeDeployer {
     IPermit2 public constant PERMIT2 = IPermit2(PERMIT2_ADDRESS);
 
-    string private constant ORDER_TYPE = "Order(address user,address app,bytes data,address receiver,"
+    bytes32 private constant ORDER_TYPE_HASH = keccak256(
+        "Order(address user,address app,bytes data,address receiver,uint256 receiveChainId,address receiveToken,"
+        "uint256 receiveAtLeast,address relayer,uint256 fee,bool feeFromProceeds)"
+    );
+
+    /// @dev Permit2 completes its own type with this. It is spelled out, because joining its parts costs gas.
+    string private constant WITNESS_TYPE = "Order witness)Order(address user,address app,bytes data,address receiver,"
         "uint256 receiveChainId,address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee,"
-        "bool feeFromProceeds)";
+        "bool feeFromProceeds)TokenPermissions(address token,uint256 amount)";
 
     string private constant PERMIT_TYPE_START =
         "PermitWitnessTransferFrom(TokenPermissions permitted,address spender,uint256 nonce,uint256 deadline,";
@@ -41,7 +47,7 @@ contract OrdersV2 is OrderEscrow {
     /// @param olderBridge_ the address of version 1 of the token bridge, deployed or not
     /// @param bridgeCodeHash the hash of the creation code of `TokenBridgeV2`
     constructor(CallRouter router_, address adapter, address olderOrders, address olderBridge_, bytes32 bridgeCodeHash)
-        ReceiverRule(router_, adapter, olderOrders, olderBridge_, bridgeCodeHash)
+        BridgeDeployer(router_, adapter, olderOrders, olderBridge_, bridgeCodeHash)
         OrderExecution(router_)
     {}
 
@@ -54,7 +60,7 @@ contract OrdersV2 is OrderEscrow {
         IPermit2.PermitTransferFrom calldata permit,
         Order calldata order,
         bytes calldata signature,
-        bytes memory approval
+        bytes calldata approval
     ) external nonReentrant returns (bytes memory) {
         require(permit.permitted.token != Funds.ETHER || permit.permitted.amount == 0, NoSignedEther());
         if (approval.length > 0) _allowPermit2(user, permit.permitted, approval);
@@ -102,26 +108,23 @@ contract OrdersV2 is OrderEscrow {
         Order calldata order,
         bytes memory signature
     ) private returns (Funded memory it) {
-        (it.user, it.nonce, it.executor) = (user, permit.nonce, _executorOf(user));
-        (it.token, it.amount) = (permit.permitted.token, permit.permitted.amount);
-        it.olderEther = address(it.executor).balance;
+        _prepare(it, user, permit.permitted.token, permit.permitted.amount);
+        it.nonce = permit.nonce;
         bytes32 witness = _hash(user, order);
-        string memory witnessType = string.concat("Order witness)", ORDER_TYPE, PERMISSIONS_TYPE);
         IPermit2.SignatureTransferDetails memory details =
             IPermit2.SignatureTransferDetails(address(it.executor), it.amount);
-        PERMIT2.permitWitnessTransferFrom(permit, details, user, witness, witnessType, signature);
-        it.mayUseAccounts = user.code.length == 0 || hasAccountAccess[user]
-            || _signerOf(permit, witness, witnessType, signature) == user;
+        PERMIT2.permitWitnessTransferFrom(permit, details, user, witness, WITNESS_TYPE, signature);
+        it.mayUseAccounts =
+            user.code.length == 0 || hasAccountAccess[user] || _signerOf(permit, witness, signature) == user;
     }
 
     /// @dev Returns the key that has signed a permit, if any. An EIP-7702 account has both a key and code.
-    function _signerOf(
-        IPermit2.PermitTransferFrom calldata permit,
-        bytes32 witness,
-        string memory witnessType,
-        bytes memory signature
-    ) private view returns (address signer) {
-        bytes32 typeHash = keccak256(bytes(string.concat(PERMIT_TYPE_START, witnessType)));
+    function _signerOf(IPermit2.PermitTransferFrom calldata permit, bytes32 witness, bytes memory signature)
+        private
+        view
+        returns (address signer)
+    {
+        bytes32 typeHash = keccak256(bytes(string.concat(PERMIT_TYPE_START, WITNESS_TYPE)));
         bytes32 permitted = keccak256(abi.encode(keccak256(bytes(PERMISSIONS_TYPE)), permit.permitted));
         bytes32 message = keccak256(abi.encode(typeHash, permitted, this, permit.nonce, permit.deadline, witness));
         (uint8 v, bytes32 r, bytes32 s) = ECDSA.parse(signature);
@@ -134,7 +137,7 @@ contract OrdersV2 is OrderEscrow {
     function _hash(address user, Order calldata order) private pure returns (bytes32) {
         return keccak256(
             abi.encode(
-                keccak256(bytes(ORDER_TYPE)),
+                ORDER_TYPE_HASH,
                 user,
                 order.app,
                 keccak256(order.data),

@@ -1,20 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {Create2} from "@openzeppelin/contracts/utils/Create2.sol";
-import {CallRouter} from "../calls/CallRouter.sol";
+import {ITokenBridge} from "../bridge/ITokenBridge.sol";
 import {PERMIT2_ADDRESS} from "./IPermit2.sol";
 
 /// @title Refuses receivers that are known never to spend a token: precompiles, the network's own contracts of every
 /// version, wrappers, and the token itself.
-/// @dev `OrdersV2` inherits it, and the other contracts call it there. The rule must know the bridge's address, and the
-/// bridge that of `OrdersV2`, so the bridge is deployed from here.
+/// @dev `OrdersV2`, the bridge and its wrappers inherit it, which saves a call in each transfer. Reserves and
+/// cross-chain tokens call it at `OrdersV2`.
 abstract contract ReceiverRule {
-    /// @notice The receiver is an address that can never spend tokens, so the payment would lose them.
-    error ReceiverCannotSpend(address receiver);
-
-    /// @notice The code is not that of this version's token bridge.
-    error NotTheBridgeCode();
+    /// @notice The addresses of a network's contracts, whether they are deployed or not.
+    struct Network {
+        address mailbox;
+        address router;
+        address adapter;
+        address orders;
+        address bridge;
+        address olderOrders;
+        address olderBridge;
+    }
 
     /// @dev The highest address of a precompile, that of EIP-7951.
     uint160 private constant LAST_PRECOMPILE = 0x100;
@@ -28,36 +32,27 @@ abstract contract ReceiverRule {
     /// @notice The code hash of the older bridge's wrapped tokens.
     bytes32 public immutable olderWrapperHash;
 
-    bytes32 private immutable _wrapperHash;
-    address private immutable _router;
-    address private immutable _proxyImplementation;
+    bytes32 internal immutable _wrapperHash;
+    address internal immutable _proxyImplementation;
+    address internal immutable _executorImplementation;
+    address internal immutable _olderOrders;
     address private immutable _mailboxAddress;
+    address private immutable _router;
     address private immutable _adapter;
-    address private immutable _executorImplementation;
+    address private immutable _orders;
     address private immutable _wrapperImplementation;
     address private immutable _accountImplementation;
-    address private immutable _olderOrders;
     address private immutable _olderWrapperImplementation;
     address private immutable _olderAccountImplementation;
 
-    // slither-disable-next-line missing-zero-check: the rule only compares receivers with these addresses.
-    constructor(CallRouter router, address adapter, address olderOrders, address olderBridge_, bytes32 bridgeCodeHash) {
-        (_router, _mailboxAddress, _adapter) = (address(router), address(router.mailbox()), adapter);
-        (_olderOrders, olderBridge) = (olderOrders, olderBridge_);
-        bridge = Create2.computeAddress(0, bridgeCodeHash);
-        _proxyImplementation = _child(address(router), 1);
-        _executorImplementation = _child(address(this), 1);
+    constructor(Network memory it) {
+        (_mailboxAddress, _router, _adapter) = (it.mailbox, it.router, it.adapter);
+        (_orders, bridge, _olderOrders, olderBridge) = (it.orders, it.bridge, it.olderOrders, it.olderBridge);
+        (_proxyImplementation, _executorImplementation) = (_child(it.router, 1), _child(it.orders, 1));
         (_wrapperImplementation, _accountImplementation) = (_child(bridge, 1), _child(bridge, 2));
-        (_olderWrapperImplementation, _olderAccountImplementation) = (_child(olderBridge_, 1), _child(olderBridge_, 2));
+        (_olderWrapperImplementation, _olderAccountImplementation) = (_child(olderBridge, 1), _child(olderBridge, 2));
         _wrapperHash = _cloneHash(_wrapperImplementation);
         olderWrapperHash = _cloneHash(_olderWrapperImplementation);
-    }
-
-    /// @notice Deploys this version's token bridge. Anybody may call this.
-    function deployBridge(bytes calldata initCode) external {
-        require(Create2.computeAddress(0, keccak256(initCode)) == bridge, NotTheBridgeCode());
-        // slither-disable-next-line unused-return: the address was checked above.
-        Create2.deploy(0, 0, initCode);
     }
 
     /// @notice Reverts if `to` is known never to spend a token.
@@ -66,12 +61,18 @@ abstract contract ReceiverRule {
     function requireReceiver(address to, address token, address counterpart) public view {
         bytes32 code = to.codehash;
         bool isToken = to == token || to == counterpart || code == _wrapperHash || code == olderWrapperHash;
-        require(uint160(to) > LAST_PRECOMPILE && !isToken && !_isNetworkContract(to), ReceiverCannotSpend(to));
+        if (uint160(to) <= LAST_PRECOMPILE || isToken || _isNetworkContract(to)) {
+            revert ITokenBridge.ReceiverCannotSpend(to);
+        }
+    }
+
+    function _network() internal view returns (Network memory) {
+        return Network(_mailboxAddress, _router, _adapter, _orders, bridge, _olderOrders, olderBridge);
     }
 
     function _isNetworkContract(address to) private view returns (bool) {
         return to == _mailboxAddress || to == _router || to == _proxyImplementation || to == _adapter
-            || to == PERMIT2_ADDRESS || to == address(this) || to == _executorImplementation || to == bridge
+            || to == PERMIT2_ADDRESS || to == _orders || to == _executorImplementation || to == bridge
             || to == _wrapperImplementation || to == _accountImplementation || to == _olderOrders || to == olderBridge
             || to == _olderWrapperImplementation || to == _olderAccountImplementation;
     }
@@ -82,7 +83,7 @@ abstract contract ReceiverRule {
     }
 
     /// @dev Returns the code hash of an implementation's ERC-1167 clones.
-    function _cloneHash(address implementation) private pure returns (bytes32) {
+    function _cloneHash(address implementation) internal pure returns (bytes32) {
         return keccak256(
             abi.encodePacked(hex"363d3d373d3d3d363d73", implementation, hex"5af43d82803e903d91602b57fd5bf3")
         );
