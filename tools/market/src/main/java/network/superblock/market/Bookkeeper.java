@@ -77,7 +77,7 @@ final class Bookkeeper {
     relayed.add(xt);
   }
 
-  Books read(List<Trade> trades, Optional<ReserveBooks> reserves) {
+  Books read(List<Trade> trades, Optional<ReserveBooks> reserves, EscrowBooks escrows) {
     var reports =
         allIds().stream()
             .flatMap(id -> reportOf(id).stream())
@@ -99,7 +99,7 @@ final class Bookkeeper {
     for (var report : reports) {
       xts.add(book(report, unclaimed));
     }
-    return new Books(xts, trades, List.copyOf(unclaimed.values()), backing, reserves);
+    return new Books(xts, trades, List.copyOf(unclaimed.values()), backing, reserves, escrows);
   }
 
   private SortedSet<XtId> allIds() {

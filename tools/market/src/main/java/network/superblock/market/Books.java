@@ -17,13 +17,15 @@ import network.superblock.protocol.queue.StatusName;
  * @param strays bridge transactions (lock, release, mint, burn) that are not a leg of {@code xts}
  * @param backing each token's collateral, by home chain
  * @param reserves empty if no user swaps through the reserve contracts
+ * @param escrows the orders that users have opened on chain
  */
 public record Books(
     List<BookedXt> xts,
     List<Trade> trades,
     List<BookedXt.Leg> strays,
     Map<ChainId, Backing> backing,
-    Optional<ReserveBooks> reserves) {
+    Optional<ReserveBooks> reserves,
+    EscrowBooks escrows) {
 
   /**
    * Three amounts of one bridged token that must be equal.
@@ -57,6 +59,7 @@ public record Books(
     strays.forEach(leg -> faults.add("no known xT holds " + leg));
     checkTrades(faults);
     reserves.ifPresent(it -> faults.addAll(it.faults(!broken().isEmpty())));
+    faults.addAll(escrows.faults());
     return faults;
   }
 
@@ -97,7 +100,11 @@ public record Books(
 
   private void checkTrades(List<String> faults) {
     var decided = committed().stream().map(BookedXt::id).collect(Collectors.toSet());
-    for (var trade : trades.stream().filter(Trade::committed).toList()) {
+    // A relayer that has lost its store reports a fill without its xT. The escrows' books check it.
+    var told =
+        trades.stream()
+            .filter(it -> it.committed() && (it.xt().isPresent() || !it.role().opensOrders()));
+    for (var trade : told.toList()) {
       var xt = trade.xt().orElseThrow();
       if (!decided.contains(xt)) {
         faults.add("the queue has taken back the commit of xT " + xt);

@@ -48,7 +48,9 @@ record Exchange(
   /** The Uniswap pool's liquidity, so deep that 100,000 trades move the price by only 0.2 %. */
   static final BigInteger LIQUIDITY = BigInteger.TEN.pow(20);
 
-  private static final long FUNDS = 1_000_000 * LARGEST_TRADE;
+  /** The amount of each token that a user starts with. */
+  static final long FUNDS = 1_000_000 * LARGEST_TRADE;
+
   private static final Wei CENTIETHER = Wei.of(10_000_000_000_000_000L);
 
   /** The ether of an arriving user. It is little, because an overload needs thousands of them. */
@@ -150,7 +152,7 @@ record Exchange(
     var paysOn =
         switch (role.signing()) {
           case ORDER -> 0;
-          case WALLET -> 1;
+          case WALLET, ONCHAIN_ORDER -> 1;
           case KEY -> role.action() == TraderRole.Action.SWAP_AND_CALL ? 3 : 2;
         };
     batches.subList(0, paysOn).forEach(batch -> batch.pay(user.address(), ether));
@@ -167,6 +169,8 @@ record Exchange(
       give(onB, silverOn(b), user, FUNDS);
       allow(onB, b, goldOn(b), user, swapRouter);
       allow(onB, b, silverOn(b), user, swapRouter);
+    } else if (role.opensOrders()) {
+      allow(onA, a, goldOn(a), user, contracts.orders());
     } else if (role != TraderRole.NEWCOMER) {
       allow(onA, a, goldOn(a), user, role.orders() ? Permit2.ADDRESS : bridge());
     }
@@ -217,13 +221,20 @@ record Exchange(
       Address receiver,
       List<BridgeContract.Call> further) {
     var sale = BridgeContract.Call.withAll(swapRouter, goldOn(b), sale(true, amount, account));
+    var calls = Stream.concat(Stream.of(sale), further.stream()).toList();
+    return forSilver(goldOn(a), amount, calls, minimum, receiver);
+  }
+
+  /** Returns a purchase on rollup B with a token of A, whose silver comes back to A. */
+  Intent forSilver(
+      Address token, long amount, List<BridgeContract.Call> calls, long minimum, Address receiver) {
     var input =
         BridgeContract.sendAndCall(
             new BridgeContract.Request(
                 b.chain(),
-                goldOn(a),
+                token,
                 BigInteger.valueOf(amount),
-                Stream.concat(Stream.of(sale), further.stream()).toList(),
+                calls,
                 b.chain(),
                 silverOn(b),
                 BigInteger.valueOf(minimum),

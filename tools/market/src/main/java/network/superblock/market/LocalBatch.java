@@ -98,6 +98,11 @@ final class LocalBatch {
     signed.forEach(it -> node.awaitSuccess(it.hash()));
   }
 
+  /** Returns whether a block has used the last transaction's nonce, for it or for another one. */
+  boolean isLastNonceUsed() {
+    return rollup.best().minedNonce(key.address()) >= nextNonce();
+  }
+
   Hash32 lastHash() {
     return signed.getLast().hash();
   }

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -91,6 +92,7 @@ public final class Market implements AutoCloseable {
   private final Random seeds;
   private final Crowd crowd;
   private final Bookkeeper bookkeeper;
+  private final Escrows escrows;
   private final TokenHistory historyOfB;
   private final List<Trader> traders = new ArrayList<>();
   private final Set<Trader> visitors = ConcurrentHashMap.newKeySet();
@@ -103,6 +105,7 @@ public final class Market implements AutoCloseable {
   private final ExecutorService arrivals = Executors.newVirtualThreadPerTaskExecutor();
   private CountDownLatch stop = new CountDownLatch(0);
   private volatile Optional<RoutedPool> routedPool = Optional.empty();
+  private volatile Optional<SilverReserve> silverReserve = Optional.empty();
 
   private Market(MarketNetwork network, AppContracts contracts, Crowd crowd, long seed) {
     this.network = network;
@@ -121,11 +124,12 @@ public final class Market implements AutoCloseable {
         new Bookkeeper(
             client.xts(),
             Map.of(exchange.a().chain(), historyOfA, exchange.b().chain(), historyOfB));
+    this.escrows = new Escrows(exchange, historyOfA);
     this.crowd = crowd;
     mine(batches);
     sendStock(exchange.a());
     sendStock(exchange.b());
-    crowd.users().forEach(this::openRoutedPoolFor);
+    crowd.users().forEach(this::deployFor);
     fund();
   }
 
@@ -137,11 +141,19 @@ public final class Market implements AutoCloseable {
     sendAsFunder(home, UnsignedCall.of(funder, exchange.bridge(), input), bookkeeper::signed);
   }
 
-  /** Deploys the Uniswap pool for token-to-ether swaps when a simulated user first needs it. */
-  private void openRoutedPoolFor(TraderRole role, int count) {
-    if (role.action() != TraderRole.Action.ROUTE || count == 0 || routedPool.isPresent()) {
-      return;
+  /** Deploys the contracts that trade ether when a simulated user first needs them. */
+  private void deployFor(TraderRole role, int count) {
+    var funder = network.funder().address();
+    if (count > 0 && role.action() == TraderRole.Action.ROUTE && routedPool.isEmpty()) {
+      routedPool = Optional.of(deployWithEther(onB -> new RoutedPool(exchange, funder, onB)));
     }
+    if (count > 0 && role.action() == TraderRole.Action.BUY && silverReserve.isEmpty()) {
+      silverReserve = Optional.of(deployWithEther(onB -> new SilverReserve(exchange, funder, onB)));
+    }
+  }
+
+  /** Bridges the funder's ether to rollup B, and then deploys contracts there. */
+  private <T> T deployWithEther(Function<LocalBatch, T> deployment) {
     var funder = network.funder().address();
     var input = BridgeContract.send(exchange.b().chain(), Address.ZERO, RoutedPool.STOCK, funder);
     // Leave this xT out of the market's accounting, which recognizes executed legs by their test
@@ -152,9 +164,9 @@ public final class Market implements AutoCloseable {
             funder, exchange.bridge(), RoutedPool.STOCK.toString(), input, null, null, null),
         UnaryOperator.identity());
     var onB = fundersBatch(exchange.b());
-    var pool = new RoutedPool(exchange, funder, onB);
+    var deployed = deployment.apply(onB);
     mine(List.of(onB));
-    routedPool = Optional.of(pool);
+    return deployed;
   }
 
   /**
@@ -208,7 +220,7 @@ public final class Market implements AutoCloseable {
 
   private List<Trader> newUsers(TraderRole role, int count, Wei ether, List<LocalBatch> batches) {
     var relayer =
-        role.orders() && count > 0
+        (role.orders() || role.opensOrders()) && count > 0
             ? Optional.of(client.relayer().terms())
             : Optional.<RelayerTerms>empty();
     var users = new ArrayList<Trader>();
@@ -222,10 +234,17 @@ public final class Market implements AutoCloseable {
               relayer,
               exchange,
               routedPool,
+              silverReserve,
               sharedQuotes,
-              bookkeeper);
+              bookkeeper,
+              escrows);
       user.prepareClient();
       exchange.fund(role, user.key(), ether, batches);
+      if (role.opensOrders()) {
+        var funds =
+            user.input().equals(Address.ZERO) ? ether.amount() : BigInteger.valueOf(Exchange.FUNDS);
+        escrows.funded(user.key().address(), user.input(), funds);
+      }
       users.add(user);
     }
     return users;
@@ -267,7 +286,7 @@ public final class Market implements AutoCloseable {
    * @throws NodeException if a transaction fails or is not included
    */
   public void addArrivingUsers(TraderRole role, int count) {
-    openRoutedPoolFor(role, count);
+    deployFor(role, count);
     // A simulated NEWCOMER would fund its own wallet during the measurement. Avoid that by funding
     // the wallet now and giving the user the ordinary SWAPPER role.
     var actsAs = role == TraderRole.NEWCOMER ? TraderRole.SWAPPER : role.wallets();
@@ -371,7 +390,8 @@ public final class Market implements AutoCloseable {
   /**
    * Stops starting new trades, and waits for those in progress. Stop every {@link Wave} first.
    *
-   * @param timeout should allow for xTs to expire (30 s), and for orders (45 s)
+   * @param timeout should allow for xTs to expire (30 s), for orders (45 s), and for the refunds of
+   *     on-chain orders (70 s and a block)
    * @throws IllegalStateException if a trade does not finish in time, or a user or listener threw
    */
   public void stop(Duration timeout) {
@@ -424,7 +444,7 @@ public final class Market implements AutoCloseable {
    * @throws NodeException if all execution clients of a rollup are unavailable
    */
   public Books books() {
-    return bookkeeper.read(trades(), routedPool.map(it -> it.books(historyOfB)));
+    return bookkeeper.read(trades(), routedPool.map(it -> it.books(historyOfB)), escrows.read());
   }
 
   /**

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import network.superblock.api.order.OnchainOrderReport.OrderStatus;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.LegReport;
@@ -23,6 +25,7 @@ import network.superblock.client.SuperblockClient;
 import network.superblock.client.XtException;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.market.Trade.Outcome;
 import network.superblock.protocol.XtId;
@@ -170,6 +173,68 @@ final class OpenTrade {
         if (polls % POLLS_PER_SEND == 0 && !isAccepted(wallet, signed)) {
           setbacks.add("not accepted");
           return end(Outcome.REFUSED);
+        }
+      } catch (NodeException | ApiException _) {
+        setbacks.add("no response");
+      }
+      Thread.sleep(RECEIPT_INTERVAL);
+    }
+  }
+
+  /** A signed transaction that opens an on-chain order. */
+  record Opening(LocalBatch transaction, Hash32 orderId) {}
+
+  /**
+   * Opens an order on chain, and follows it until the relayer reports its end.
+   *
+   * @param signer quotes the order and signs its transaction; not called again once it has
+   * @param onXt is called for each xT that the relayer reports
+   * @param onEnd is called with the order's ID and its outcome, if an order was signed
+   */
+  Trade open(Supplier<Opening> signer, Consumer<XtId> onXt, BiConsumer<Hash32, Outcome> onEnd)
+      throws InterruptedException {
+    try {
+      return end(
+          sign(
+              signer,
+              opening -> {
+                var outcome = followOrder(opening, onXt);
+                onEnd.accept(opening.orderId(), outcome);
+                return outcome;
+              }));
+    } catch (NodeException _) {
+      setbacks.add("no nonce");
+      return end(Outcome.ABANDONED);
+    }
+  }
+
+  /** Sends an order's transaction whenever it is in no block, as after a crash or a reorg. */
+  private Outcome followOrder(Opening opening, Consumer<XtId> onXt) throws InterruptedException {
+    var transaction = opening.transaction();
+    while (true) {
+      try {
+        // Read the nonce first, so that a transaction that is mined meanwhile does not look
+        // replaced.
+        var isNonceUsed = transaction.isLastNonceUsed();
+        var receipt = transaction.rollup().best().receipt(transaction.lastHash());
+        if (receipt.map(it -> !it.succeeded()).orElse(isNonceUsed)) {
+          setbacks.add("not opened");
+          return Outcome.REFUSED;
+        }
+        if (receipt.isEmpty()) {
+          var _ = transaction.offer();
+        } else {
+          var report = network.relayer().order(opening.orderId());
+          lastXt = Optional.ofNullable(report.xtId());
+          lastXt.ifPresent(onXt);
+          if (report.status() != OrderStatus.OPEN) {
+            return report.status() == OrderStatus.FILLED ? Outcome.COMMITTED : Outcome.FAILED;
+          }
+        }
+      } catch (ApiException.Refused e) {
+        // The relayer knows an order only once it has read the order's block.
+        if (!e.is("not-found")) {
+          setbacks.add(e.problem().name());
         }
       } catch (NodeException | ApiException _) {
         setbacks.add("no response");

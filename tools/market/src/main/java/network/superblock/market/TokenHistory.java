@@ -119,9 +119,15 @@ final class TokenHistory {
 
   /** Returns the Exchanged events of a token conversion contract up to block {@code head}. */
   List<ReserveContract.Exchanged> exchanges(NodeClient node, long head, Address reserve) {
-    return logs(node, head, ReserveContract.Exchanged.TOPIC, List.of(reserve)).values().stream()
-        .flatMap(List::stream)
+    return events(node, head, ReserveContract.Exchanged.TOPIC, reserve).stream()
         .map(ReserveContract.Exchanged::of)
+        .toList();
+  }
+
+  /** Returns a contract's logs of one event up to block {@code head}. */
+  List<ContractLog> events(NodeClient node, long head, Hash32 topic, Address contract) {
+    return logs(node, head, topic, List.of(contract)).values().stream()
+        .flatMap(List::stream)
         .toList();
   }
 

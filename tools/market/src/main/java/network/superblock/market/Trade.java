@@ -35,7 +35,9 @@ public record Trade(
   public enum Outcome {
     /** The user was told that the xT committed, which does not prove that all legs executed. */
     COMMITTED,
-    /** The queue accepted the xT, which then aborted or expired. */
+    /**
+     * The queue accepted the xT, which then aborted or expired; or an on-chain order was refunded.
+     */
     FAILED,
     /** The queue or the relayer rejected the trade permanently. */
     REFUSED,

@@ -63,6 +63,16 @@ final class Trader {
 
   private static final int SWAPS_PER_FAILURE = 10;
 
+  /** On-chain orders fail more often, so that faults also meet their refunds. */
+  private static final int ONCHAIN_ORDERS_PER_FAILURE = 3;
+
+  /** The relayer starts no fill in an order's last 30 seconds, so this leaves it a few attempts. */
+  private static final Duration FAILING_ORDER_LIFETIME = Duration.ofSeconds(40);
+
+  private static final Duration ONCHAIN_ORDER_LIFETIME = Duration.ofSeconds(70);
+
+  private static final long OPEN_GAS = 400_000;
+
   /** The tip of a sponsored transaction: the minimum for which geth would mine it outside an xT. */
   private static final Wei SPONSORED_TIP = Wei.of(1_000_000);
 
@@ -74,16 +84,18 @@ final class Trader {
   private final Optional<RelayerTerms> relayer;
   private final Exchange exchange;
   private final Optional<RoutedPool> routedPool;
+  private final Optional<SilverReserve> silverReserve;
   private final SharedQuotes sharedQuotes;
   private final Bookkeeper books;
+  private final Escrows escrows;
   private final Address account;
   private final Queue<LocalSwap> localSwaps = new ConcurrentLinkedQueue<>();
   private long swaps;
   private volatile Optional<OpenTrade> lastTrade = Optional.empty();
 
   /**
-   * Creates an unfunded user. {@code relayer} and {@code routedPool} may be absent unless its role
-   * uses them.
+   * Creates an unfunded user. {@code relayer}, {@code routedPool} and {@code silverReserve} may be
+   * absent unless its role uses them.
    */
   Trader(
       TraderRole role,
@@ -93,8 +105,10 @@ final class Trader {
       Optional<RelayerTerms> relayer,
       Exchange exchange,
       Optional<RoutedPool> routedPool,
+      Optional<SilverReserve> silverReserve,
       SharedQuotes sharedQuotes,
-      Bookkeeper books) {
+      Bookkeeper books,
+      Escrows escrows) {
     this.role = role;
     this.random = new Random(seed);
 
@@ -109,7 +123,9 @@ final class Trader {
     this.account = exchange.accountOf(key.address());
     this.swaps = random.nextInt(SWAPS_PER_FAILURE);
     this.routedPool = routedPool;
+    this.silverReserve = silverReserve;
     this.sharedQuotes = sharedQuotes;
+    this.escrows = escrows;
   }
 
   TraderRole role() {
@@ -118,6 +134,11 @@ final class Trader {
 
   SigningKey key() {
     return key;
+  }
+
+  /** Returns the token of rollup A that this user spends; the zero address stands for ether. */
+  Address input() {
+    return role.action() == TraderRole.Action.BUY ? Address.ZERO : exchange.a().own();
   }
 
   /** Lists the ordinary swaps that a mempool has accepted from this user. Thread-safe. */
@@ -182,6 +203,9 @@ final class Trader {
       case KEY -> selfSign(key, account, amount, trade);
       case ORDER -> order(amount, trade);
       case WALLET -> sendSponsored(amount, trade);
+      case ONCHAIN_ORDER ->
+          trade.open(
+              () -> signOpening(amount, trade.missesMinimum()), books::relayed, escrows::told);
     };
   }
 
@@ -200,6 +224,7 @@ final class Trader {
             role.orders() ? user : new Address(Words.hash("payee " + user).bytes().slice(0, 20));
         yield routedPool.orElseThrow().swap(amount, minimum, itsAccount, receiver);
       }
+      case BUY -> silverReserve.orElseThrow().buy(amount, minimum, itsAccount, user);
       case LOCAL_SWAP -> throw new IllegalStateException("a local trader does not use the bridge");
     };
   }
@@ -263,18 +288,9 @@ final class Trader {
   private Trade order(long amount, OpenTrade trade) throws InterruptedException {
     var user = key.address();
     var intent = intent(user, account, amount, trade.missesMinimum());
-    var terms = relayer.orElseThrow();
     var home = exchange.a();
     var spent = new Permit2.TokenPermissions(exchange.goldOn(home), BigInteger.valueOf(amount));
-    var unsigned =
-        new UnsignedOrder(
-            home.chain(),
-            user,
-            spent.token(),
-            spent.amount(),
-            exchange.bridge(),
-            intent.input(),
-            null);
+    var unsigned = unsigned(amount, intent);
     Supplier<OrderQuote> own = () -> network.relayer().quote(unsigned);
     Supplier<OrderQuote> quotes =
         trade.role().sharesQuote() ? () -> sharedQuotes.ofOrders(own) : own;
@@ -287,20 +303,76 @@ final class Trader {
                   spent,
                   BigInteger.valueOf(swaps),
                   BigInteger.valueOf(Instant.now().plus(ORDER_LIFETIME).getEpochSecond()));
-          var order =
-              new OrdersContract.Order(
-                  exchange.bridge(),
-                  intent.input(),
-                  intent.receiver(),
-                  intent.chain(),
-                  intent.token(),
-                  BigInteger.valueOf(intent.minimum()),
-                  terms.address(),
-                  BigInteger.ZERO);
+          var order = orderFor(intent, BigInteger.ZERO);
           return Permits.order(key, home.chain(), exchange.contracts().orders(), permit, order)
+              .withSpender(spender().orElse(null))
               .withQuote(quote);
         },
         books::relayed);
+  }
+
+  /**
+   * Has an order quoted and signs the transaction that opens it. An order that is meant to fail is
+   * quoted with a reachable minimum, as if the price had fallen in between.
+   */
+  private OpenTrade.Opening signOpening(long amount, boolean mustFail) {
+    var user = key.address();
+    var reachable = unsigned(amount, intent(user, account, amount, false));
+    var quote = network.relayer().quote(reachable.asOnchain());
+    var escrow = BigInteger.valueOf(amount).add(quote.fee());
+    // A relayer that takes no fee in the token gets one anyway, so that the books see it paid.
+    var refundFee =
+        requireNonNull(quote.refundFee()).max(BigInteger.valueOf(amount / 100)).min(escrow);
+    var order =
+        new OrdersContract.OnchainOrder(
+            input(),
+            escrow,
+            BigInteger.valueOf(swaps),
+            Instant.now()
+                .plus(mustFail ? FAILING_ORDER_LIFETIME : ONCHAIN_ORDER_LIFETIME)
+                .getEpochSecond(),
+            refundFee,
+            orderFor(intent(user, account, amount, mustFail), quote.fee()));
+    var opening = LocalBatch.afterBlocks(exchange.a().nodes(), key);
+    var value = input().equals(Address.ZERO) ? new Wei(escrow) : Wei.ZERO;
+    opening.call(exchange.contracts().orders(), value, OrdersContract.open(order), OPEN_GAS);
+    books.ordered(user);
+    return new OpenTrade.Opening(
+        opening, escrows.signed(user, order, opening.lastHash(), mustFail));
+  }
+
+  private UnsignedOrder unsigned(long amount, Intent intent) {
+    var order =
+        new UnsignedOrder(
+            exchange.a().chain(),
+            key.address(),
+            input(),
+            BigInteger.valueOf(amount),
+            exchange.bridge(),
+            intent.input(),
+            null);
+    return spender().map(order::withSpender).orElse(order);
+  }
+
+  /**
+   * Returns the market's Orders unless it is the relayer's default, since a release may not know
+   * the field.
+   */
+  private Optional<Address> spender() {
+    return Optional.of(exchange.contracts().orders())
+        .filter(it -> !it.equals(relayer.orElseThrow().orders()));
+  }
+
+  private OrdersContract.Order orderFor(Intent intent, BigInteger fee) {
+    return new OrdersContract.Order(
+        exchange.bridge(),
+        intent.input(),
+        intent.receiver(),
+        intent.chain(),
+        intent.token(),
+        BigInteger.valueOf(intent.minimum()),
+        relayer.orElseThrow().address(),
+        fee);
   }
 
   private Trade move(long amount, BooleanSupplier isWanted) throws InterruptedException {
@@ -396,7 +468,8 @@ final class Trader {
   }
 
   private OpenTrade beginNext(BooleanSupplier isWanted) {
-    return begin(role, ++swaps % SWAPS_PER_FAILURE == 0 && role.swaps(), Instant.now(), isWanted);
+    var perFailure = role.opensOrders() ? ONCHAIN_ORDERS_PER_FAILURE : SWAPS_PER_FAILURE;
+    return begin(role, ++swaps % perFailure == 0 && role.swaps(), Instant.now(), isWanted);
   }
 
   private OpenTrade begin(

@@ -36,7 +36,11 @@ public enum TraderRole {
   SPONSORED_MOVER(Action.MOVE, Signing.WALLET),
   SELF_SIGNED_ROUTE_SWAPPER(Action.ROUTE, Signing.KEY),
   SPONSORED_ROUTE_SWAPPER(Action.ROUTE, Signing.WALLET),
-  THREE_ROLLUP_SWAPPER(Action.SWAP_AND_CALL, Signing.KEY);
+  THREE_ROLLUP_SWAPPER(Action.SWAP_AND_CALL, Signing.KEY),
+  /** A user who swaps tokens by opening an order on chain. */
+  ONCHAIN_SWAPPER(Action.SWAP, Signing.ONCHAIN_ORDER),
+  /** A user who buys tokens with ether by opening an order on chain. */
+  ONCHAIN_BUYER(Action.BUY, Signing.ONCHAIN_ORDER);
 
   /** The action that a user takes with its tokens. */
   enum Action {
@@ -49,6 +53,8 @@ public enum TraderRole {
     ROUTE,
     /** Swaps on rollup B, and calls a third rollup from there. */
     SWAP_AND_CALL,
+    /** Pays with rollup A's ether for tokens on rollup B, and bridges them back. */
+    BUY,
     LOCAL_SWAP
   }
 
@@ -59,7 +65,9 @@ public enum TraderRole {
     /** An order for the relayer. */
     ORDER,
     /** An ordinary transaction, which the relayer sponsors. */
-    WALLET
+    WALLET,
+    /** An ordinary transaction that puts the input of an order in escrow. */
+    ONCHAIN_ORDER
   }
 
   private final Action action;
@@ -99,6 +107,10 @@ public enum TraderRole {
   /** Returns whether this user posts orders to the relayer, and so needs no ether. */
   public boolean orders() {
     return signing == Signing.ORDER;
+  }
+
+  public boolean opensOrders() {
+    return signing == Signing.ONCHAIN_ORDER;
   }
 
   /**

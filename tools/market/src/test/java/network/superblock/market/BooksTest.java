@@ -74,7 +74,14 @@ class BooksTest {
   @Test
   void nothingMayMintOutsideTheKnownXts() {
     assertFaults(
-        new Books(List.of(), List.of(), List.of(mint(5)), Map.of(), Optional.empty()).faults(),
+        new Books(
+                List.of(),
+                List.of(),
+                List.of(mint(5)),
+                Map.of(),
+                Optional.empty(),
+                EscrowBooks.NONE)
+            .faults(),
         "no known");
   }
 
@@ -117,7 +124,13 @@ class BooksTest {
             BigInteger.valueOf(delivered),
             BigInteger.valueOf(unbacked),
             BigInteger.valueOf(left));
-    return new Books(List.of(xt(status)), List.of(), List.of(), Map.of(), Optional.of(reserves))
+    return new Books(
+            List.of(xt(status)),
+            List.of(),
+            List.of(),
+            Map.of(),
+            Optional.of(reserves),
+            EscrowBooks.NONE)
         .faults();
   }
 
@@ -134,7 +147,13 @@ class BooksTest {
             1,
             0,
             List.of());
-    return new Books(List.of(xt(status)), List.of(trade), List.of(), Map.of(), Optional.empty())
+    return new Books(
+            List.of(xt(status)),
+            List.of(trade),
+            List.of(),
+            Map.of(),
+            Optional.empty(),
+            EscrowBooks.NONE)
         .faults();
   }
 
@@ -146,7 +165,13 @@ class BooksTest {
     var backing =
         new Books.Backing(
             BigInteger.valueOf(held), BigInteger.valueOf(locked), BigInteger.valueOf(wrapped));
-    return new Books(List.of(xts), List.of(), List.of(), Map.of(HOME, backing), Optional.empty())
+    return new Books(
+            List.of(xts),
+            List.of(),
+            List.of(),
+            Map.of(HOME, backing),
+            Optional.empty(),
+            EscrowBooks.NONE)
         .faults();
   }
 

@@ -173,11 +173,12 @@ class BankIT {
         network -> {
           var upgrades = new ArrayList<>(network.operations());
           Collections.shuffle(upgrades, new Random(seed));
-          trade(
-              network,
-              seed,
-              _ ->
-                  upgrades.stream().map(it -> new BankFault(BankFault.Moment.COMMIT, List.of(it))));
+          try (var run = new BankRun(network, network.deployReleasedContracts(), seed)) {
+            run.open();
+            upgrades.forEach(
+                it -> run.survive(new BankFault(BankFault.Moment.COMMIT, List.of(it))));
+            run.closeBooks();
+          }
         });
   }
 
@@ -197,17 +198,12 @@ class BankIT {
         data,
         service -> service,
         network -> {
-          trade(network, seed, faults);
+          try (var run = new BankRun(network, seed)) {
+            run.open();
+            faults.apply(network).forEachOrdered(run::survive);
+            run.closeBooks();
+          }
           afterwards.accept(network);
         });
-  }
-
-  private static void trade(
-      BankNetwork network, long seed, Function<BankNetwork, Stream<BankFault>> faults) {
-    try (var run = new BankRun(network, seed)) {
-      run.open();
-      faults.apply(network).forEachOrdered(run::survive);
-      run.closeBooks();
-    }
   }
 }

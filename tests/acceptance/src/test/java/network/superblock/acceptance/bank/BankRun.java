@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -17,12 +18,15 @@ import network.superblock.acceptance.Await;
 import network.superblock.api.xt.XtReport;
 import network.superblock.cli.command.Exit;
 import network.superblock.client.ApiException;
+import network.superblock.contracts.AppContracts;
 import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.market.ArrivalRate;
 import network.superblock.market.BookedXt;
 import network.superblock.market.Crowd;
+import network.superblock.market.EscrowBooks;
 import network.superblock.market.Market;
+import network.superblock.market.Trade;
 import network.superblock.market.TraderRole;
 import network.superblock.market.Wave;
 import network.superblock.protocol.XtId;
@@ -55,6 +59,10 @@ final class BankRun implements AutoCloseable {
           .with(TraderRole.ONE_BLOCK, 4)
           .withPause(Duration.ZERO);
 
+  /** One user of each role joins both crowds, if the contracts have on-chain orders. */
+  private static final List<TraderRole> ONCHAIN =
+      List.of(TraderRole.ONCHAIN_SWAPPER, TraderRole.ONCHAIN_BUYER);
+
   /** These arrive meanwhile, which is more than two cores can serve. */
   private static final ArrivalRate RUSH_RATE = ArrivalRate.withKeys(15);
 
@@ -80,6 +88,7 @@ final class BankRun implements AutoCloseable {
 
   private final BankNetwork network;
   private final BankOperator operator;
+  private final List<TraderRole> onchain;
   private final Market market;
   private final Depositor depositor;
   private final HeightWatch onA;
@@ -90,9 +99,14 @@ final class BankRun implements AutoCloseable {
   private int faults;
 
   BankRun(BankNetwork network, long seed) {
+    this(network, network.forMarket().newestContracts(), seed);
+  }
+
+  BankRun(BankNetwork network, AppContracts contracts, long seed) {
     this.network = network;
     this.operator = new BankOperator(network);
-    this.market = Market.open(network.forMarket(), RUSH, seed);
+    this.onchain = contracts.hasOnchainOrders() ? ONCHAIN : List.of();
+    this.market = Market.open(network.forMarket(), contracts, withOnchainOrders(RUSH), seed);
     this.depositor = new Depositor(network.opChains());
     this.onA = new HeightWatch(network.clientsOf(A));
     this.onB = new HeightWatch(network.clientsOf(B));
@@ -104,12 +118,20 @@ final class BankRun implements AutoCloseable {
     });
   }
 
+  private Crowd withOnchainOrders(Crowd crowd) {
+    var all = crowd;
+    for (var role : onchain) {
+      all = all.with(role, 1);
+    }
+    return all;
+  }
+
   /** Starts the trading, and returns when all is well. */
   void open() {
     step(
         "the start",
         () -> {
-          market.start(CROWD);
+          market.start(withOnchainOrders(CROWD));
           heal();
         });
     System.out.println(
@@ -157,7 +179,7 @@ final class BankRun implements AutoCloseable {
     faults++;
     if (fault.moment() == BankFault.Moment.RUSH) {
       lastRush.ifPresent(Wave::stop);
-      market.start(CROWD);
+      market.start(withOnchainOrders(CROWD));
     }
     heal();
     evaluate(fault, began, ended);
@@ -167,7 +189,7 @@ final class BankRun implements AutoCloseable {
     if (lastRush.isEmpty()) {
       market.addArrivingUsers(RUSH_RATE.role(), RUSH_USERS);
     }
-    market.start(RUSH);
+    market.start(withOnchainOrders(RUSH));
     lastRush = Optional.of(market.arrive(RUSH_RATE, TO_HEAL));
     Await.within(TO_HEAL)
         .alias("a large bundle with a greedy user's xT")
@@ -272,6 +294,7 @@ final class BankRun implements AutoCloseable {
 
   private void checkFinalBooks() {
     depositor.close();
+    onchain.forEach(role -> eventually(() -> assertFilledAndRefunded(role)));
     market.stop(TO_HEAL);
     var books = market.awaitBalancedBooks(TO_HEAL);
     requireNoBrokenXt();
@@ -285,8 +308,19 @@ final class BankRun implements AutoCloseable {
     eventually(() -> assertThat(operator.doctor(Exit.OK)).contains("no xT is BROKEN"));
     assertThat(operator.audit(Exit.OK)).containsPattern("result clean  heads [1-9]");
     System.out.printf(
-        "The books balance: %d faults, %d xTs committed, none broken.%n",
-        faults, books.committed().size());
+        "The books balance: %d faults, %d xTs committed, none broken, %d on-chain orders filled, %d refunded.%n",
+        faults,
+        books.committed().size(),
+        books.escrows().orders().stream().mapToInt(EscrowBooks.Order::fills).sum(),
+        books.escrows().orders().stream().mapToInt(EscrowBooks.Order::refunds).sum());
+  }
+
+  private void assertFilledAndRefunded(TraderRole role) {
+    assertThat(market.trades())
+        .filteredOn(it -> it.role() == role)
+        .map(Trade::outcome)
+        .as("the outcomes of the orders of %s", role)
+        .contains(Trade.Outcome.COMMITTED, Trade.Outcome.FAILED);
   }
 
   /** Repeats a check until it holds. A process that is still away fails it. */
