@@ -19,6 +19,8 @@ const FIRST_PAUSE_MILLIS = 250;
 const LONGEST_PAUSE_MILLIS = 4000;
 /** How long the relayer may take for a hint, before the wait looks at the rollup again. */
 const HINT_MILLIS = 3000;
+/** How long after a fill's block the network may still lack the report of its xT. */
+const REPORT_SECONDS = 60n;
 
 const STATUSES = ['None', 'Open', 'Filled', 'Refunded'] as const;
 
@@ -144,9 +146,15 @@ async function hintFor(network: Network, orderId: Hash, signal: AbortSignal) {
 async function xtsThatFilled(network: Network, rollup: PublicClient, execution: Execution, signal: AbortSignal) {
   const { user, nonce, spenders: address } = execution;
   const event = { address, abi: ordersAbi, eventName: 'OrderExecuted', args: { user, nonce } } as const;
-  for (const range of rangesBack(0n, await rollup.getBlockNumber({ cacheTime: 0 }))) {
+  const latest = await rollup.getBlock();
+  for (const range of rangesBack(0n, latest.number)) {
     const [log] = await rollup.getContractEvents({ ...event, ...range });
-    if (log) return (await requestOnce(network, `xts?hash=${log.transactionHash}`, undefined, signal)).items;
+    if (!log) continue;
+    const { items } = await requestOnce(network, `xts?hash=${log.transactionHash}`, undefined, signal);
+    if (items.length > 0) return items;
+    if (latest.timestamp - (await rollup.getBlock({ blockHash: log.blockHash })).timestamp < REPORT_SECONDS) return [];
+    throw new BadResponseError(`The order has run in the transaction ${log.transactionHash}, so do not open it again. `
+      + 'The network knows no xT with that transaction.');
   }
   return [];
 }

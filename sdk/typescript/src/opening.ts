@@ -37,9 +37,10 @@ export class Opening {
       this.pending = { transaction, block };
       return undefined;
     }
-    const logs = await this.logsOfNonce(transaction, this.pending?.block ?? 0n, block);
     // The transaction itself may have used its nonce since the first request.
     if (await rollup.getTransactionReceipt({ hash }).catch(absent)) return undefined;
+    const first = this.pending?.block ?? (block > LOG_BLOCKS ? block - LOG_BLOCKS : 0n);
+    const logs = await this.logsOfNonce(transaction, first, block);
     return this.select(logs, 'replaced', `Another transaction has replaced ${hash}`);
   }
 

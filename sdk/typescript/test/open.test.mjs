@@ -137,6 +137,17 @@ test('the rollup finds the xT while the relayer is down or lies', async (t) => {
   assert.equal((await waiting).xtId, id(1));
 });
 
+test('an order that has run without a known xT ends the wait, and is not reported as lost', async (t) => {
+  const { client, routes, build, fill } = await connect(t);
+  const order = await build();
+  await open(order);
+  const hash = await fill(order);
+  routes[`xts?hash=${hash}`] = () => ({ items: [] });
+  await expire(order);
+
+  await assert.rejects(client.waitForOpenOrder(order), { name: 'BadResponseError', shortMessage: /has run in/ });
+});
+
 test("a refund ends the wait, after an outage of the rollup, and with the relayer's reason", async (t) => {
   const { client, routes, build } = await connect(t);
   const order = await build();
