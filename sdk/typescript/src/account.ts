@@ -27,7 +27,7 @@ export async function getRemoteAccount(client: Client, network: Network, paramet
 /**
  * Returns the oldest version in which the owner has an account on a rollup, unless that is the newest version.
  *
- * @param withdrawn returns the token that a route withdraws. Then only an account that holds some of it counts.
+ * @param withdrawn returns the token that a route withdraws. An older account is skipped if only the newest holds it.
  */
 export async function accountVersion(
   network: Network,
@@ -38,8 +38,9 @@ export async function accountVersion(
   const newest = contractsOf({ mailbox: network.mailbox });
   for (const contracts of allVersions(network).slice(0, -1)) {
     if (!await hasCode(network, chainId, accountOf(contracts, home, owner))) continue;
-    const holds = (it: Contracts) => holdsAny(network, chainId, accountOf(it, home, owner), withdrawn!(it));
-    if (!withdrawn || await holds(contracts) || !await holds(newest)) return contracts;
+    if (!withdrawn) return contracts;
+    const holds = (it: Contracts) => holdsAny(network, chainId, accountOf(it, home, owner), withdrawn(it));
+    if (await holds(contracts) || !await holds(newest)) return contracts;
   }
   return undefined;
 }

@@ -119,7 +119,7 @@ function checkReference(parameters: OpenOrderReference & WaitOptions) {
 /** Reads an order's escrow from whichever version has it. Throws if the rollup has none of these versions. */
 async function escrowOf(network: Network, chainId: number, versions: Contracts[], orderId: Hash) {
   const deployed = await Promise.all(versions.map((contracts) => isDeployed(network, chainId, contracts)));
-  if (!deployed.includes(true)) await requireDeployed(network, [chainId], versions.at(-1)!);
+  if (!deployed.includes(true)) await requireDeployed(network, [chainId], versions[versions.length - 1]);
   for (const { orders } of versions.filter((_, index) => deployed[index])) {
     const [user, , code] = await rollupClient(network, chainId).readContract({
       address: orders, abi: ordersAbi, functionName: 'escrows', args: [orderId],

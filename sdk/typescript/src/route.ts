@@ -84,7 +84,7 @@ export type Route = {
    * after it.
    */
   order: (minimum?: bigint, options?: { feeFromProceeds?: boolean }) =>
-    OrderParameters<typeof bridgeAbi, 'sendAndCall'>;
+    OrderParameters<typeof bridgeAbi, 'sendAndCall'> & { functionName: 'sendAndCall' };
   /** Returns the call for `quoteXt` and `sendXt`. The sender must have approved its `to` to spend the token. */
   call: (minimum?: bigint) =>
     { to: Address; abi: typeof bridgeAbi; functionName: 'sendAndCall'; args: BridgeArgs; value: bigint };

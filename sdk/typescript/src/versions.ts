@@ -117,7 +117,7 @@ export async function targetOf(network: Network, call: { chainId: number; to: Ad
     // If the peer is unknown or down, the simulation says so more clearly.
     !transfer || isDeployed(network, transfer.peer, contracts).catch(() => true),
   ]);
-  if (!peerHasIt) throw lacking(transfer!.peer, contracts);
+  if (transfer && !peerHasIt) throw lacking(transfer.peer, contracts);
   return wrapper ? contracts.bridge : to;
 }
 
@@ -135,7 +135,7 @@ export async function remembered<T>(network: Network, subject: unknown[], lookUp
   if (known.has(key)) return known.get(key) as T;
   const fact = await lookUp();
   if (fact !== undefined) known.set(key, fact);
-  if (known.size > MAX_REMEMBERED) known.delete(known.keys().next().value!);
+  if (known.size > MAX_REMEMBERED) known.clear();
   return fact;
 }
 

@@ -71,7 +71,9 @@ for (const rollup of [a, b]) {
   await rollup.setCode({ address: addresses.permit2, bytecode });
   await create(rollup, 'CallRouter', addresses.mailbox);
 }
-after(() => [a, b].forEach((rollup) => rollup.stop()));
+after(() => {
+  for (const rollup of [a, b]) rollup.stop();
+});
 
 export const forwardTo = (rollup) => (body) => async (response) => {
   const headers = { 'Content-Type': 'application/json' };

@@ -51,6 +51,8 @@ test("its types follow the app's ABI and the API's document", () => {
     const price: Promise<bigint> = client.quoteXt({ calls: [{ to: '0x', abi, functionName: 'buy', args: [1n] }] })
       .then(({ results: [first] }) => first);
     client.sendOrder({ address: '0x', abi, functionName: 'buy', args: [1n], spend }).then(client.waitForOrder);
+    const bought: Promise<bigint> = client.buildRoute({ chainId: 2, calls: () => [] })
+      .then((route) => client.quoteOrder({ ...route.order(1n), onchain: true })).then(({ result: [first] }) => first);
     client.buildOpenOrder({ address: '0x', abi, functionName: 'buy', args: [1n], spend }).then(client.waitForOpenOrder);
     // @ts-expect-error
     client.sendXt({ calls: [{ to: '0x', abi, functionName: 'buy', args: ['seven'] }] });
