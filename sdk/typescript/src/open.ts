@@ -71,6 +71,7 @@ async function build(client: Client, network: Network, parameters: OpenParameter
   const amount = feeFromProceeds ? forApp : forApp + fee;
   // A relayer could otherwise keep the whole input, by quoting it as the refund's fee and never running the order.
   const { maxRefundFee = feeFromProceeds ? 0n : parameters.maxFee ?? 0n } = parameters;
+  // biome-ignore lint/complexity/useMathMinMax: Math.min takes no bigint.
   const refundFee = quote.refundFee < amount ? quote.refundFee : amount;
   if (refundFee > maxRefundFee || refundFee > maxUint96) {
     throw refused(`its fee for a refund is ${refundFee}, and maxRefundFee allows ${maxRefundFee}`);

@@ -85,6 +85,8 @@ export type Terms = {
   feeFromProceeds: boolean;
 };
 
+const isQuote = (value: unknown) => typeof (value as Partial<OrderQuote> | null)?.reusable?.shape === 'string';
+
 const orderFields = {
   address: check.address,
   ...check.functionFields,
@@ -97,7 +99,7 @@ const orderFields = {
   maxFee: check.optional(check.amount),
   signatureGas: check.optional(check.count),
   deadline: check.optional(check.deadline),
-  quote: check.optional(check.rule((it: any) => typeof it?.reusable?.shape === 'string', 'a result of quoteOrder')),
+  quote: check.optional(check.rule(isQuote, 'a result of quoteOrder')),
   ...check.timeoutFields,
 };
 
