@@ -95,7 +95,6 @@ abstract contract BridgeBooks is ITokenBridgeV2 {
         _;
     }
 
-    // slither-disable-next-line missing-zero-check: the bridge has just created this contract.
     constructor(Mailbox mailbox, address wrapperCode) {
         (_mailbox, _wrapperCode) = (mailbox, wrapperCode);
     }

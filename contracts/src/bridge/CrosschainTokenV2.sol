@@ -20,6 +20,7 @@ contract CrosschainTokenV2 is CrosschainToken {
         receiverRule = orders;
     }
 
+    // slither-disable-next-line dead-code: OpenZeppelin's base contract calls this hook.
     function _onReceive(address to, uint256 amount) internal override {
         receiverRule.requireReceiver(to, address(this), address(this));
         super._onReceive(to, amount);

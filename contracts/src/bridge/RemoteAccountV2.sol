@@ -44,7 +44,6 @@ contract RemoteAccountV2 is ERC721Holder, ERC1155Holder {
     /// @notice Makes a list of calls, and returns the last one's result.
     /// @param input the token that the bridge has just delivered, which counts as gained
     /// @param older the balance of `input` before that delivery
-    // slither-disable-next-line reentrancy-balance: the bridge lets only one list use an account at a time.
     function run(address input, uint256 older, bytes calldata calls) external onlyBridge returns (bytes memory result) {
         // Note all balances first. Only what the list adds to them is offered, so that neither the owner's savings nor
         // a stranger's donation can affect the outcome.

@@ -90,7 +90,7 @@ contract TokenBridgeV2 is BridgeBooks, ITaxListener, ReceiverRule, ReentrancyGua
     }
 
     /// @inheritdoc ITokenBridge
-    // slither-disable-next-line reentrancy-balance,reentrancy-no-eth: nested calls book their own amounts.
+    // slither-disable-next-line reentrancy-no-eth: nested calls book their own amounts.
     function sendAndCall(Request calldata request) external payable returns (uint256 returned, bytes memory result) {
         require(request.receiver != address(0), ReceiverCannotSpend(request.receiver));
         Asset memory input = _assetOf(request.chainId, request.token);
@@ -119,7 +119,7 @@ contract TokenBridgeV2 is BridgeBooks, ITaxListener, ReceiverRule, ReentrancyGua
     /// @inheritdoc ITokenBridge
     /// @dev If the bridge holds less of the token than it has locked, the amount first makes up for that, and only the
     /// rest is `filled`.
-    // slither-disable-next-line reentrancy-balance,reentrancy-benign,reentrancy-no-eth: the transfer is nonReentrant.
+    // slither-disable-next-line reentrancy-no-eth: the transfer is nonReentrant.
     function fill(uint256 chainId, address token, uint256 amount) external payable returns (uint256 filled) {
         if (token != ETHER) _requireHomeToken(token);
         _requireValue(token, amount);
@@ -134,7 +134,7 @@ contract TokenBridgeV2 is BridgeBooks, ITaxListener, ReceiverRule, ReentrancyGua
     }
 
     /// @inheritdoc ITaxListener
-    // slither-disable-next-line missing-zero-check,events-maths: the values last only for one order.
+    // slither-disable-next-line missing-zero-check: the zero address ends the note.
     function noteTax(address token, uint256 offered, uint256 tax) external {
         require(msg.sender == address(orders), NotOrders(msg.sender));
         (_taxedToken, _offered, _afterTax) = (token, offered, Math.saturatingSub(offered, tax));
@@ -238,7 +238,6 @@ contract TokenBridgeV2 is BridgeBooks, ITaxListener, ReceiverRule, ReentrancyGua
             uint8 mode = call.amount == 0 ? 0 : call.amount == type(uint256).max ? 1 : 2;
             bytes memory head = abi.encodePacked(call.target, call.token, amountAt, mode, length);
             if (mode == 2) head = bytes.concat(head, bytes32(call.amount));
-            // slither-disable-next-line encode-packed-collision: the head holds the lengths of what follows.
             packed = bytes.concat(packed, head, data);
         }
     }
@@ -329,7 +328,7 @@ contract TokenBridgeV2 is BridgeBooks, ITaxListener, ReceiverRule, ReentrancyGua
         if (book.listing == Listing.None) _list(peer, book, token);
         bool isTaxed = token == _taxedToken && token != ETHER && _isExecutor(from);
         if (isTaxed && amount <= _offered) amount = Math.min(amount, _afterTax);
-        // slither-disable-next-line reentrancy-benign: the transfer is nonReentrant, and yields the amount to record.
+        // slither-disable-next-line reentrancy-no-eth: the transfer is nonReentrant, and yields the amount to record.
         arrived = _pull(token, from, amount, _totalLocked(book, token));
         _addLocked(book, token, arrived);
     }
@@ -337,7 +336,6 @@ contract TokenBridgeV2 is BridgeBooks, ITaxListener, ReceiverRule, ReentrancyGua
     /// @dev Moves tokens into the bridge, and returns by how much its balance grew. Reentrancy is forbidden, because a
     /// nested deposit would be counted twice.
     /// @param total what the bridge must already hold of an ERC-20 token
-    // slither-disable-next-line reentrancy-balance: this function is nonReentrant.
     function _pull(address token, address from, uint256 amount, uint256 total) private nonReentrant returns (uint256) {
         if (token == ETHER) {
             if (from != msg.sender) RemoteAccountV2(payable(from)).pay(ETHER, address(this), amount);
@@ -355,7 +353,6 @@ contract TokenBridgeV2 is BridgeBooks, ITaxListener, ReceiverRule, ReentrancyGua
     /// @dev Pays out a locked token, and returns the amount that the receiver got. If the bridge's balance has shrunk
     /// below what is locked, every holder bears the same share of the loss.
     /// @param total what was locked for all peers before this payment
-    // slither-disable-next-line reentrancy-balance: this function is nonReentrant.
     function _release(address token, address to, uint256 amount, uint256 total) private nonReentrant returns (uint256) {
         (uint256 ours, uint256 theirs) = (token.balanceOf(address(this)), token.balanceOf(to));
         if (ours < total) amount = Math.mulDiv(amount, ours, total);

@@ -6,7 +6,7 @@ import {Bytes} from "@openzeppelin/contracts/utils/Bytes.sol";
 
 /// @title Reads from an untrusted token, and finds out what kind it is.
 /// @dev A caller cannot make a probe fail by supplying too little gas, because the rest of the transaction would then
-/// run out of gas too.
+/// run out of gas too. A probe's gas limit also bounds the size of its return data.
 library TokenProbes {
     using Bytes for bytes;
 
@@ -47,7 +47,6 @@ library TokenProbes {
     /// @dev Reads a token's name, symbol or decimals as one word, truncating a string to 32 bytes. ERC-20 makes all
     /// three functions optional, and some old tokens return their name as bytes32.
     function metadata(address token, bytes4 selector, bytes32 otherwise) internal view returns (bytes32) {
-        // slither-disable-next-line return-bomb: the gas limit also bounds the size of the return data.
         (bool succeeded, bytes memory response) = token.staticcall{gas: METADATA_GAS}(abi.encodePacked(selector));
         if (!succeeded || response.length < 32) return otherwise;
         bool isString = response.length >= 64 && uint256(bytes32(response)) == 32;
@@ -55,7 +54,6 @@ library TokenProbes {
     }
 
     function _responds(address token, uint256 gas, bytes memory call) private view returns (bool) {
-        // slither-disable-next-line return-bomb: the gas limit also bounds the size of the return data.
         (bool succeeded, bytes memory response) = token.staticcall{gas: gas}(call);
         return succeeded && response.length >= 32;
     }

@@ -51,7 +51,7 @@ abstract contract OrderEscrow is OrderExecution {
     }
 
     /// @inheritdoc IOrders
-    // slither-disable-next-line reentrancy-benign,reentrancy-balance: this function is nonReentrant.
+    // slither-disable-next-line reentrancy-benign: this function is nonReentrant.
     function fill(address user, OnchainOrder calldata order) external nonReentrant returns (bytes memory) {
         bytes32 orderId = orderIdOf(user, order);
         _close(orderId, Status.Filled);
@@ -76,7 +76,6 @@ abstract contract OrderEscrow is OrderExecution {
         (address receiver, uint256 fee) = msg.sender == escrow.user ? (to, 0) : (escrow.user, escrow.refundFee);
         fee = Math.min(fee, held);
         emit Refunded(orderId, escrow.user, escrow.token, held - fee, fee);
-        // slither-disable-next-line incorrect-equality: the comparison only skips transfers of zero tokens.
         if (held == 0) return;
         OrderExecutor holder = _clone(orderId);
         _pay(holder, escrow.token, to, fee);
@@ -123,7 +122,6 @@ abstract contract OrderEscrow is OrderExecution {
     }
 
     /// @dev Moves the caller's input into an order's escrow. Refuses an NFT, and a token that takes a fee on top.
-    // slither-disable-next-line reentrancy-balance,reentrancy-benign: the caller is nonReentrant.
     function _deposit(bytes32 orderId, address token, uint256 amount) private {
         address escrow = escrowOf(orderId);
         if (token == Funds.ETHER) return token.collect(escrow, amount);

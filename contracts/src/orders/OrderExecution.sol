@@ -91,7 +91,7 @@ abstract contract OrderExecution is IOrders, ReceiverRule, ReentrancyGuardTransi
     }
 
     /// @dev Pays the relayer's fee, calls the order's app, and returns the rest of the input to the user.
-    // slither-disable-next-line reentrancy-benign,reentrancy-no-eth: all callers are nonReentrant.
+    // slither-disable-next-line reentrancy-benign: all callers are nonReentrant.
     function _run(Funded memory it, Order calldata order) internal returns (bytes memory result) {
         (_user, _mayUseAccounts, _executor) = (it.user, it.mayUseAccounts, address(it.executor));
 
@@ -192,7 +192,6 @@ abstract contract OrderExecution is IOrders, ReceiverRule, ReentrancyGuardTransi
 
     /// @dev Calls an order's app from the user's executor. If the proceeds pay the fee, forwards the rest of them. Only
     /// this order's proceeds count, because the executor may hold tokens from earlier orders.
-    // slither-disable-next-line reentrancy-balance: all callers are nonReentrant.
     function _callApp(Funded memory it, uint256 amount, Order calldata order) private returns (bytes memory result) {
         uint256 before = order.feeFromProceeds ? _balance(order.receiveToken, address(it.executor)) : 0;
         result = it.executor.run(it.token, amount, order.app, order.data);

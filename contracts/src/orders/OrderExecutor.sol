@@ -11,7 +11,6 @@ import {IOrders} from "./IOrders.sol";
 /// for each on-chain order is that order's escrow.
 /// @dev All users' permits and allowances name `OrdersV2` as the spender. If it called apps itself, an order could
 /// spend any of them.
-// slither-disable-next-line locked-ether: `pay` and `run` send ether through a library.
 contract OrderExecutor {
     error NotOrders(address caller);
 
@@ -70,7 +69,6 @@ contract OrderExecutor {
     /// @dev Calls an ERC-20 function. Accepts an empty result, since tokens such as USDT return nothing.
     function _callToken(address token, bytes memory data) private {
         bytes memory response = Address.functionCall(token, data);
-        // slither-disable-next-line incorrect-equality: ERC-20 returns exactly `true`.
         require(response.length == 0 || bytes32(response) == TRUE, IOrders.TokenRefused(token));
     }
 }

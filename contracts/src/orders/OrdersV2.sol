@@ -55,6 +55,7 @@ contract OrdersV2 is OrderEscrow, BridgeDeployer {
     /// contract and refunds the remainder. Anybody may call this.
     /// @param signature the user's, by ECDSA or ERC-1271. Permit2 checks it, with the nonce and the deadline.
     /// @param approval empty, or a call of the token's `permit` for Permit2, as in ERC-2612 or as DAI has it
+    // slither-disable-next-line reentrancy-benign: this function is nonReentrant.
     function execute(
         address user,
         IPermit2.PermitTransferFrom calldata permit,
