@@ -58,11 +58,6 @@ abstract contract OrderExecution is IOrders, ReceiverRule, ReentrancyGuardTransi
         return _user;
     }
 
-    /// @notice Returns whether an account is the executor of the running order.
-    function isExecuting(address account) external view returns (bool) {
-        return account == _executor;
-    }
-
     /// @notice Completes an order on the rollup where its receiver is paid: executes the incoming cross-rollup calls,
     /// and checks that the receiver got the user's minimum output.
     /// @param origin the rollup that executes the order
