@@ -39,6 +39,7 @@ import network.superblock.embedded.ethereum.Mining;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
@@ -130,6 +131,7 @@ class RollupCommandsIT {
     assertThat(join(ADMIN, permit).code()).isZero();
     assertThat(SharedContract.of(MAILBOX)).noneMatch(it -> l2.codeAt(it.address()).isEmpty());
     assertThat(l2.codeAt(Permit2.ADDRESS).isEmpty()).isFalse();
+    assertThat(l2.codeAt(OLD_BRIDGE).isEmpty()).as("a new rollup lacks version 1").isTrue();
     assertThat(l2.read(MAILBOX, MailboxContract.admin())).isEqualTo(ADMIN.address());
     assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(COORDINATOR);
     assertThat(join(ADMIN, ""))
@@ -216,6 +218,19 @@ class RollupCommandsIT {
     }
   }
 
+  /** Sets the rollup up as release 0.2.0 does. */
+  private void joinAsReleased(String permit) {
+    l2.transact(ADMIN, Create2Deployer.ADDRESS, MailboxContract.deployment(OWNER.address()));
+    var signature = Bytes.fromHex(permit.replace(" --permit ", ""));
+    l2.transact(ADMIN, MAILBOX, MailboxContract.activate(COORDINATOR, signature));
+    for (var contract : SharedContract.of(MAILBOX)) {
+      if (!List.of(BRIDGE, OrdersContract.address(MAILBOX)).contains(contract.address())) {
+        l2.transact(ADMIN, contract.deployer(), contract.deployment());
+      }
+    }
+    deployVersion1(l2);
+  }
+
   private static void deployVersion1(NodeClient node) {
     SharedContract.ofVersion1(MAILBOX)
         .forEach(it -> node.transact(ADMIN, it.deployer(), it.deployment()));
@@ -235,20 +250,7 @@ class RollupCommandsIT {
     }
     assertThat(l2.height()).isZero();
 
-    assertThat(join(ADMIN, permit).code()).isZero();
-    assertThat(l2.codeAt(OLD_BRIDGE).isEmpty()).as("a new rollup lacks version 1").isTrue();
-
-    // This leaves the rollup as release 0.2.0 has set it up.
-    deployVersion1(l2);
-    for (var contract : SharedContract.of(MAILBOX)) {
-      if (List.of(BRIDGE, OrdersContract.address(MAILBOX)).contains(contract.address())) {
-        for (var account : contract.accounts()) {
-          l2.call("anvil_setCode", account.toString(), "0x");
-          l2.call("anvil_setNonce", account.toString(), "0x0");
-          l2.call("anvil_setStorageAt", account.toString(), "0x0", Hash32.ZERO.toString());
-        }
-      }
-    }
+    joinAsReleased(permit);
     var height = l2.height();
     assertThat(joinAsGiven(ADMIN, "").code()).isEqualTo(Exit.USAGE);
     assertThat(l2.height()).isEqualTo(height);

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.ContractUpgrade;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.NetworkId;
@@ -81,6 +83,15 @@ final class SetupAnvilCommand implements Callable<Integer> {
     var entries = new ArrayList<RegisteredRollup>();
     for (var i = 0; i < rollups.size(); i++) {
       entries.add(rollup(Rollup.number(i), rollups.get(i), endpoints.get(i)));
+      if (ContractUpgrade.versionsOn(new NodeClient(rollups.get(i))).stream()
+          .noneMatch(AppContracts::isNewest)) {
+        // Only its sequencer may add blocks to a chain that has started.
+        spec.commandLine()
+            .getErr()
+            .printf(
+                "rollup %s lacks the newest contracts. When its sequencer runs, 'rollup join' deploys them%n",
+                Rollup.number(i).chain());
+      }
     }
     var client = new NodeClient(l1);
     var contracts =

@@ -50,6 +50,7 @@ class SetupAnvilCommandIT {
       };
       // The second run finds everything there.
       IntStream.range(0, 2).forEach(_ -> assertThat(run(line)).as(err.toString()).isZero());
+      assertThat(err.toString()).doesNotContain("lacks the newest contracts");
       assertThat(out.toString()).contains("registry " + contracts.registry());
       assertThat(client.read(contracts.registry(), RegistryContract.rollups()))
           .extracting(RegisteredRollup::endpoint)
