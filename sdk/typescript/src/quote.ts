@@ -76,9 +76,11 @@ export async function requireContracts(network: Network, { chainId, token, app }
 export async function quoteFor(network: Network, terms: Terms, parameters: OrderParameters, signal?: AbortSignal) {
   const given = parameters.quote?.reusable;
   const fitting = given?.shape === shapeOf(network, terms, parameters) ? given : undefined;
-  if (fitting && Date.now() < fitting.expires) return fitting;
+  const recent = fitting && Date.now() < fitting.expires ? fitting : undefined;
+  // An on-chain order is always simulated, because its failure locks the input until the deadline and costs a fee.
+  if (recent && !terms.onchain) return recent;
   const { reusable } = await askRelayer(network, terms, parameters, signal);
-  return Object.assign(fitting ?? {}, reusable);
+  return recent ?? Object.assign(fitting ?? {}, reusable);
 }
 
 /** Returns the quoted fee, but at most `maxFee`. The quote includes a safety margin, so the relayer accepts less. */

@@ -62,7 +62,8 @@ export type OrderParameters<
   deadline?: number;
   /**
    * The result of `quoteOrder`. An order that differs from the quoted one only in its user, amounts and arguments is
-   * then signed without a simulation, so its failure shows only after the signature.
+   * then signed without a simulation, so its failure shows only after the signature. An on-chain order reuses only the
+   * fees.
    */
   quote?: Pick<OrderQuote, 'reusable'>;
 };

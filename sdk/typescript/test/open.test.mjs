@@ -63,7 +63,8 @@ test('an order spends ether with one call, and is followed by its hash', async (
   const order = await build({ quote });
 
   assert.deepEqual([quote.result, quote.fee, quote.refundFee, order.fee, order.refundFee], [0x42n, 5n, 2n, 5n, 2n]);
-  assert.deepEqual(sentTo('orders/quote').map(({ body }) => [body.onchain, body.token]), [[true, zeroAddress]]);
+  assert.deepEqual(sentTo('orders/quote').map(({ body }) => [body.onchain, body.token]),
+    [[true, zeroAddress], [true, zeroAddress]]);
   assert.deepEqual(order.calls.map(({ to, value }) => [to, value]), [[orders, 105n]]);
   const hash = await open(order);
   delete routes[`xts?hash=${await fill(order)}`];
@@ -72,6 +73,13 @@ test('an order spends ether with one call, and is followed by its hash', async (
   const { xtId, orderId, returned } = await client.waitForOpenOrder({ hash });
   assert.deepEqual([xtId, orderId, returned, signed], [id(1), order.orderId, id(42), []]);
   assert.equal(await a.getBalance({ address: shop }), 100n);
+});
+
+test('an order that would fail is not built, even with a recent quote', async (t) => {
+  const { client, routes, build } = await connect(t);
+  const quote = await client.quoteOrder({ ...purchase, onchain: true });
+  routes['orders/quote'] = () => problem(422, 'would-fail', { reason: seatTaken });
+  await assert.rejects(build({ quote }), { name: 'XtFailedError', shortMessage: /seat taken/ });
 });
 
 test('a token gets an exact approval if it needs one, after a reset if it is like USDT', async (t) => {
