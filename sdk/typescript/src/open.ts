@@ -9,7 +9,7 @@ import { ordersAbi } from './generated.js';
 import { type TimeoutOptions, limited } from './http.js';
 import * as check from './input.js';
 import { type Network, rollupClient, timeOf } from './network.js';
-import { feeWithin, quoteFor, refused, requireContracts } from './quote.js';
+import { feeWithin, quoteFor, requireContracts } from './quote.js';
 import { requireReceivers } from './receiver.js';
 import { DEFAULT_SECONDS, type OrderParameters, checkDeadline, checkOrder, orderOf, termsOf } from './terms.js';
 import { abortable } from './wallet.js';
@@ -19,8 +19,8 @@ const MAX_SECONDS = 7 * 24 * 3600;
 
 export type RefundOptions = {
   /**
-   * The most that a refund may cost, in the token that the order spends. It defaults to `maxFee`, but to zero with
-   * `feeFromProceeds`, where `maxFee` is in another token.
+   * The most that a refund may cost, in the token that the order spends. It defaults to 1 % of `spend.amount`, plus
+   * `maxFee` unless the fee comes from the proceeds.
    */
   maxRefundFee?: bigint;
 };
@@ -69,13 +69,11 @@ async function build(client: Client, network: Network, parameters: OpenParameter
   const quote = await quoteFor(network, terms, parameters, signal);
   const fee = feeWithin(quote, parameters);
   const amount = feeFromProceeds ? forApp : forApp + fee;
-  // A relayer could otherwise keep the whole input, by quoting it as the refund's fee and never running the order.
-  const { maxRefundFee = feeFromProceeds ? 0n : parameters.maxFee ?? 0n } = parameters;
-  // biome-ignore lint/complexity/useMathMinMax: Math.min takes no bigint.
-  const refundFee = quote.refundFee < amount ? quote.refundFee : amount;
-  if (refundFee > maxRefundFee || refundFee > maxUint96) {
-    throw refused(`its fee for a refund is ${refundFee}, and maxRefundFee allows ${maxRefundFee}`);
-  }
+  // Without a cap, a relayer could keep the whole input by quoting it as the refund's fee and never running the order.
+  const ownFee = feeFromProceeds ? 0n : BigInt(parameters.maxFee ?? 0n);
+  const { maxRefundFee = ownFee + forApp / 100n } = parameters;
+  const refundFee = [quote.refundFee, BigInt(maxRefundFee), amount, maxUint96]
+    .reduce((least, each) => (each < least ? each : least));
 
   const order = orderOf(terms, quote.relayer, fee);
   const nonce = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32)));

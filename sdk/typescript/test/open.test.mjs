@@ -101,10 +101,10 @@ test('a token gets an exact approval if it needs one, after a reset if it is lik
 
 test("a relayer cannot keep the input as a refund's fee, and a deadline must be one that Orders takes", async (t) => {
   const { build } = await connect(t, { refundFee: '100' });
-  await assert.rejects(build(), { name: 'BadResponseError', shortMessage: /refund is 100, and maxRefundFee allows 5/ });
   const fromProceeds = { feeFromProceeds: true, receive: { chainId: A, token: gold, atLeast: 1n }, maxFee: 1000n };
-  await assert.rejects(build(fromProceeds), /maxRefundFee allows 0/);
-  assert.equal((await build({ ...fromProceeds, maxRefundFee: 100n })).calls[0].value, 100n);
+  const refundFeeOf = async (more) => termsOf((await build(more)).calls).refundFee;
+  assert.deepEqual([await refundFeeOf(), await refundFeeOf(fromProceeds)], [6n, 1n]);
+  assert.deepEqual([await refundFeeOf({ maxRefundFee: 0n }), await refundFeeOf({ maxRefundFee: 999n })], [0n, 100n]);
   const now = Number((await a.getBlock()).timestamp);
   await assert.rejects(build({ deadline: now + 8 * 86_400 }), { field: 'deadline', shortMessage: /seven days/ });
   await assert.rejects(build({ deadline: now + 30 }), { field: 'deadline', shortMessage: /60 seconds/ });
