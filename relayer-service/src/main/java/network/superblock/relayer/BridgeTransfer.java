@@ -42,11 +42,15 @@ record BridgeTransfer(Bytes data, int start) {
         .map(it -> new ChainId(it.longValueExact()));
   }
 
-  /** Returns the calldata with its amount lowered to at most {@code limit}. */
-  Bytes limitedTo(BigInteger limit) {
+  BigInteger amount() {
+    return word(2);
+  }
+
+  /** Returns the calldata with another amount. */
+  Bytes withAmount(BigInteger other) {
     var at = start + 2 * AbiWord.SIZE;
     return data.slice(0, at)
-        .concat(Bytes.fromHex("%064x".formatted(word(2).min(limit))))
+        .concat(Bytes.fromHex("%064x".formatted(other)))
         .concat(data.slice(at + AbiWord.SIZE, data.size()));
   }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.AppContracts;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -91,12 +92,20 @@ public final class Deployments {
 
   /** Checks that a rollup has an order's version, and both ends of a transfer have its bridge. */
   Optional<Refused> refusalOf(ChainId home, AppContracts version, Address app, Bytes data) {
+    var bridge = AppContracts.withBridge(mailbox, app);
+    if (BridgeContract.isSendAndCall(data) && !bridge.orElse(version).equals(version)) {
+      return Optional.of(
+          new Refused(
+              Refusal.WRONG_SPENDER,
+              "A bridge knows the user of an order only from its own version of Orders, so the spender must be "
+                  + bridge.orElseThrow().orders()));
+    }
     var destination = BridgeTransfer.of(data).flatMap(BridgeTransfer::destination);
     var ends = Stream.concat(Stream.of(home), destination.stream());
     return refusalOf(home, version)
         .or(() ->
-            AppContracts.withBridge(mailbox, app)
-                .flatMap(called -> ends.flatMap(it -> refusalOf(it, called).stream()).findFirst()));
+            bridge.flatMap(
+                called -> ends.flatMap(it -> refusalOf(it, called).stream()).findFirst()));
   }
 
   private Optional<Refused> refusalOf(ChainId chain, AppContracts version) {

@@ -93,7 +93,8 @@ record OrderSimulation(
         costOf(fill, order().opensOnchain() ? OrderGas.AFTER_FILL : gasOfSignedOrder()),
         bytesIn(results.getFirst().returnData()),
         Optional.empty(),
-        order().proceedsToken() != null || (fee.signum() > 0 && isTaxed(calls.input(fee))),
+        order().proceedsToken() != null
+            || (fee.signum() > 0 && taxOn(calls.input(fee)).signum() > 0),
         null);
   }
 
@@ -152,32 +153,29 @@ record OrderSimulation(
   }
 
   /**
-   * Returns the bridge's calldata with the amount that the order's executor would hold, if a tax
-   * makes that less. The bridge lowers the amount itself, but only inside a running order.
+   * Returns the bridge's calldata with the amount that is left after the token's tax, if that is
+   * less. The bridge lowers the amount itself, but only inside a running order.
    */
   private Optional<Bytes> loweredToWhatArrives(BigInteger fee) {
-    var order = order();
-    var input = calls.input(fee);
-    var paid = input.subtract(order.amount());
-    return BridgeTransfer.of(order.data())
+    var offered = order().amount();
+    return BridgeTransfer.of(order().data())
         .filter(_ -> calls.callsBridge() && calls.contracts().hasOnchainOrders())
+        .filter(transfer -> transfer.amount().compareTo(offered) <= 0)
         .flatMap(transfer ->
-            reads
-                .balanceAfterTransfer(
-                    order.chainId(), order.token(), order.user(), calls.executor(), input)
-                .map(balance -> transfer.limitedTo(balance.subtract(paid).max(BigInteger.ZERO))))
-        .filter(data -> !data.equals(order.data()));
+            Optional.of(offered.subtract(taxOn(calls.input(fee))).max(BigInteger.ZERO))
+                .filter(left -> left.compareTo(transfer.amount()) < 0)
+                .map(transfer::withAmount));
   }
 
-  /** Returns whether less than the input reaches an account. Some tokens do not log their tax. */
-  private boolean isTaxed(BigInteger input) {
+  /** Measures how much of the input would not reach the executor. Some tokens log no tax. */
+  private BigInteger taxOn(BigInteger input) {
     var order = order();
-    return !order.token().equals(Address.ZERO)
-        && reads
-            .balanceAfterTransfer(
-                order.chainId(), order.token(), order.user(), calls.executor(), input)
-            .filter(balance -> balance.compareTo(input) < 0)
-            .isPresent();
+    return order.token().equals(Address.ZERO)
+        ? BigInteger.ZERO
+        : reads
+            .arrivalOf(order.chainId(), order.token(), order.user(), calls.executor(), input)
+            .map(arrived -> input.subtract(arrived).max(BigInteger.ZERO))
+            .orElse(BigInteger.ZERO);
   }
 
   /**

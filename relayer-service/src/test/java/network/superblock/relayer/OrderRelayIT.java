@@ -422,6 +422,7 @@ class OrderRelayIT {
             List.of(
                 post(SIGNED.withSpender(Samples.APP)),
                 quote(route().withSpender(Samples.APP)),
+                quote(route().withSpender(VERSIONS.getFirst().orders())),
                 quote(route().asOnchain().withSpender(VERSIONS.getFirst().orders()))))
         .allSatisfy(it -> assertThat(it).asString().contains("WRONG_SPENDER"));
     assertThat(quote(inEther)).asString().contains("cannot spend ether");

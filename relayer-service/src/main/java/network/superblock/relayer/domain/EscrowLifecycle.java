@@ -123,7 +123,7 @@ public final class EscrowLifecycle {
   private Filling backoff(Filling filling) {
     var pause = RelayLifecycle.RETRY_DELAY.toMillis() * Math.pow(BACKOFF, filling.attempts());
     var left = Duration.between(now, lastStartOf(terms)).toMillis();
-    return new Filling(now.plusMillis((long) Math.min(pause, left)), filling.attempts() + 1);
+    return new Filling(now.plusMillis(Math.min((long) pause, left)), filling.attempts() + 1);
   }
 
   /** Starts a refund, and schedules the next one in case none is sent. */

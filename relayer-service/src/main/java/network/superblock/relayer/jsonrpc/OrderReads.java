@@ -179,14 +179,15 @@ public final class OrderReads {
   }
 
   /**
-   * Returns how much of a token an account would hold after a transfer to it, or empty if the
-   * transfer would fail. For that, one call runs with Multicall3's code at the sender's address.
+   * Returns how much of a transfer would reach its receiver, or empty if the transfer would fail.
+   * For that, one call runs with Multicall3's code at the sender's address.
    */
-  public Optional<BigInteger> balanceAfterTransfer(
+  public Optional<BigInteger> arrivalOf(
       ChainId chain, Address token, Address from, Address to, BigInteger amount) {
     var balance = TokenContract.balanceOf(to);
     var calls =
         List.of(
+            new Multicall3.Call(token, true, balance.input()),
             new Multicall3.Call(token, true, TokenContract.transfer(to, amount)),
             new Multicall3.Call(token, true, balance.input()));
     var call =
@@ -199,9 +200,9 @@ public final class OrderReads {
         .filter(output -> !output.isEmpty())
         .map(Multicall3::resultsIn)
         .filter(it -> it.stream().allMatch(Multicall3.Result::succeeded))
-        .map(it -> it.getLast().data())
-        .filter(it -> it.size() >= AbiWord.SIZE)
-        .map(balance::read);
+        .map(it -> List.of(it.getFirst().data(), it.getLast().data()))
+        .filter(it -> it.stream().allMatch(word -> word.size() >= AbiWord.SIZE))
+        .map(it -> balance.read(it.getLast()).subtract(balance.read(it.getFirst())));
   }
 
   /** Runs a call, and returns empty if the node responds with an error that is not temporary. */

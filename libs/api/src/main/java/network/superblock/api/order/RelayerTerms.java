@@ -9,8 +9,8 @@ import network.superblock.ethereum.Address;
  * The relayer's terms, which an app needs before its user signs an order.
  *
  * @param address gets the fees, and so must be the {@code relayer} of an order
- * @param orders the {@code spender} of an order that names none: the oldest version of the contract
- *     {@code Orders} that is deployed
+ * @param orders the spender of an order that names none: the oldest version of the contract {@code
+ *     Orders} that is deployed
  * @param spenders every version of {@code Orders} that the relayer serves where it is deployed,
  *     oldest first
  * @param chains the chain IDs of the rollups on which the relayer pays for gas
