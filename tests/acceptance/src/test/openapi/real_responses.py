@@ -105,6 +105,8 @@ for resource, field in ("commitments", "hash"), ("txlists", "rawTxListHash"):
     ask("/api/v1/chains/{chainId}/" + resource + "/{hash}")
 
 ask("/api/v1/relayer/transactions/{hash}", status=404)
+known["orderId"] = known["hash"]
+ask("/api/v1/orders/{orderId}", status=404)
 
 known["id"] = str(report["superblock"])
 for path, item in document["paths"].items():

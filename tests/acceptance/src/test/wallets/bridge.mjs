@@ -43,7 +43,7 @@ const home = [{ reserve: goldReserve, token: gold }];
 const tooLarge = await purchase(amount, home);
 await assert.rejects(a.sendXt({ calls: [tooLarge.call(1n)] }),
   new RegExp(`${goldReserve} has too little liquidity`, 'i'));
-assert.throws(() => tooLarge.order(1n), /cannot spend ether/);
+await assert.rejects(a.sendOrder(tooLarge.order(1n)), /cannot spend ether/);
 assert.throws(() => tooLarge.call(), /needs a minimum/);
 const bought = await a.sendXt({ calls: [(await purchase(amount / 100n, home)).call(1n)] });
 await report('later route', await a.waitForXt({ xtId: bought, until: 'INCLUDED' }));

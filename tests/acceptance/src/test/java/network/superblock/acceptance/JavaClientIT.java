@@ -72,6 +72,8 @@ class JavaClientIT {
     assertThat(watched(client.relayer()).terms().address()).isEqualTo(Accounts.owner().address());
     ProblemAssertions.assertRefused(
         () -> watched(client.relayer()).transaction(xt.xtId().hash()), 404, "not-found");
+    ProblemAssertions.assertRefused(
+        () -> watched(client.relayer()).order(xt.xtId().hash()), 404, "not-found");
     assertThat(client.network().rollups()).containsExactly(A, B);
 
     var reads =

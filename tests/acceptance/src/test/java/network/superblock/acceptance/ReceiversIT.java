@@ -89,21 +89,12 @@ class ReceiversIT {
 
   @Test
   void etherIsNotPaidToSuchAContractOrToMulticall3OrToTheSendersOwnRemoteAccount() {
-    var home =
-        new UnsignedXt.UnsignedLeg(
-            A,
-            List.of(UnsignedCall.of(OWNER.address(), ROUTER, CallRouterContract.serve(List.of()))));
     var payment = new UnsignedCall(OWNER.address(), safe, "1", null, null, null, null);
-    assertLost(
-        prepare(
-            new UnsignedXt(
-                List.of(home, new UnsignedXt.UnsignedLeg(B, List.of(payment))), null, null)),
-        safe,
-        ONLY_ON_A);
+    assertLost(prepare(onB(payment)), safe, ONLY_ON_A);
 
     assertLost(
         prepare(token.transfer(Multicall3.ADDRESS, 1)), Multicall3.ADDRESS, "anybody can take it");
-    assertLost(prepare(token.transfer(BRIDGE, 1)), BRIDGE, "one of the network's contracts");
+    assertNoTokenPays(BRIDGE, "one of the network's contracts");
 
     var account = console.rollup(A).read(BRIDGE, BridgeContract.accountOf(A, OWNER.address()));
     var route =
@@ -130,7 +121,7 @@ class ReceiversIT {
         INCLUDED);
     var wrapper = console.rollup(B).read(BRIDGE, BridgeContract.wrapperOf(A, token.on(A)));
 
-    assertLost(prepare(token.transfer(wrapper, 1)), wrapper, "a wrapped token's contract");
+    assertNoTokenPays(wrapper, "a wrapped token's contract");
   }
 
   @Test
@@ -157,6 +148,27 @@ class ReceiversIT {
                 new Multicall3.Call(
                     BRIDGE, false, call("introduce(uint256,address)", B.value(), goods))));
     assertLost(relay(token.order(user, Multicall3.ADDRESS, buy)), executor, "the order's executor");
+  }
+
+  /** A token refuses this receiver when it arrives, and the queue refuses a plain transfer. */
+  private void assertNoTokenPays(Address receiver, String why) {
+    assertThat(prepare(token.transfer(receiver, 1)).revertData())
+        .isEqualTo(call("ReceiverCannotSpend(address)", receiver));
+
+    var transfer = TokenContract.transfer(receiver, BigInteger.ONE);
+    var payment = UnsignedCall.of(OWNER.address(), ChainSetup.ON_ROLLUPS.token(), transfer);
+    assertLost(prepare(onB(payment)), receiver, why);
+  }
+
+  /** Returns an xT that makes this call on B, and nothing on A. */
+  private static UnsignedXt onB(UnsignedCall call) {
+    var nothing = UnsignedCall.of(OWNER.address(), ROUTER, CallRouterContract.serve(List.of()));
+    return new UnsignedXt(
+        List.of(
+            new UnsignedXt.UnsignedLeg(A, List.of(nothing)),
+            new UnsignedXt.UnsignedLeg(B, List.of(call))),
+        null,
+        null);
   }
 
   private XtReason prepare(UnsignedXt xt) {
