@@ -1,0 +1,55 @@
+package network.superblock.acceptance;
+
+import static network.superblock.acceptance.Handbook.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.springframework.util.FileSystemUtils;
+
+/** Runs a folder of users' scripts, which import viem and the TypeScript SDK of a checkout. */
+public final class SdkScripts {
+
+  private static final String INSTALL =
+      """
+      rm -rf node_modules
+      mkdir -p node_modules/@superblock
+      ln -s "$SUPERBLOCK/sdk/typescript" node_modules/@superblock/sdk
+      ln -s "$SUPERBLOCK/sdk/typescript/node_modules/viem" node_modules/viem
+      """;
+
+  private final Path folder;
+
+  /** Copies the scripts into {@code folder}, and builds this checkout's SDK. */
+  public SdkScripts(Path scripts, Path folder) throws IOException, InterruptedException {
+    this.folder = folder;
+    FileSystemUtils.copyRecursively(scripts, folder);
+    run(
+        new ProcessBuilder("bash", "-ec", "[ -d node_modules ] || npm ci; npm run --silent build")
+            .directory(ROOT.resolve("sdk/typescript").toFile()));
+  }
+
+  /** Runs shell commands, which must succeed. They find the checkout in {@code SUPERBLOCK}. */
+  public void run(Path checkout, String commands, Map<String, ?> variables)
+      throws IOException, InterruptedException {
+    var shell = new ProcessBuilder("bash", "-ec", INSTALL + commands);
+    shell.environment().put("SUPERBLOCK", checkout.toString());
+    variables.forEach((name, value) -> shell.environment().put(name, String.valueOf(value)));
+    run(shell.directory(folder.toFile()));
+  }
+
+  private void run(ProcessBuilder command) throws IOException, InterruptedException {
+    var log = folder.resolve("script.log");
+    var process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    try {
+      var exit = process.waitFor();
+      assertThat(exit).as("%s", Files.readString(log)).isZero();
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+      System.out.print(Files.readString(log));
+    }
+  }
+}
