@@ -1,13 +1,14 @@
-// Checks what store.mjs left behind, lets the waiting work finish, and takes all funds home.
+// Checks what store.mjs left behind, lets the waiting work finish, adds version 2, and takes the old funds home.
 import assert from 'node:assert/strict';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { deserialize } from 'node:v8';
 import { reserveAbi } from '@superblock/sdk';
 import { erc20Abi, maxUint256 } from 'viem';
 import * as users from './users.mjs';
+import { joinUnderTraffic, newBridge, newWrapperOf, useVersion2 } from './version2.mjs';
 
-const { A, B, amount, asCall, balanceOf, bridge, eventually, get, gold, includeXt, mined, step } = users;
-const { funder, holder, orderer, signer, sponsored } = users;
+const { A, B, amount, asCall, balanceOf, bridge, eventually, get, gold, includeOrder, includeXt, mined, step } = users;
+const { funder, holder, orderer, signer, sponsored, trader } = users;
 const stored = deserialize(readFileSync('stored.bin'));
 const { wrapper, reserve } = stored;
 const wrappersOf = (user) => balanceOf(user.b, wrapper, user.address);
@@ -55,24 +56,59 @@ const moved = new Map([
   [orderer, 1 + 2],
   [sponsored, 1 + (next.status === 'success' ? 2 : 0) + 4],
 ]);
-for (const [user, whole] of moved) await eventually(async () => assert.equal(await wrappersOf(user), amount(whole)));
-const locked = [...moved.values()].reduce((sum, whole) => sum + whole, 20);
-assert.equal(await balanceOf(holder.a, gold.address, bridge.address), amount(locked));
+async function assertMoved(inReserve) {
+  for (const [user, whole] of moved) await eventually(async () => assert.equal(await wrappersOf(user), amount(whole)));
+  const locked = [...moved.values()].reduce((sum, whole) => sum + whole, inReserve);
+  assert.equal(await balanceOf(holder.a, gold.address, bridge.address), amount(locked));
+}
+await assertMoved(20);
 
-step('The reserve is withdrawn, and all wrappers go home.');
+moved.set(trader, await joinUnderTraffic());
+
+step(`The trader has sent ${moved.get(trader)} orders. Version 2 works, and so do the old orders and the reserve.`);
+async function exchangeAtReserve() {
+  const before = await balanceOf(trader.b, gold.address, trader.address);
+  const route = await trader.a.buildRoute({
+    chainId: B,
+    spend: { token: gold.address, amount: amount(5) },
+    calls: ({ token }) => [{ reserve, token, receiver: trader.address }],
+  });
+  await includeOrder(trader.a, { ...route.order(), maxFee: amount(1) });
+  assert.equal(await balanceOf(trader.b, gold.address, trader.address), before + amount(5));
+}
+await Promise.all([useVersion2(), exchangeAtReserve(), includeOrder(orderer.a, { signed: stored.unsentOrder })]);
+assert.equal((await includeOrder(orderer.a, { signed: stored.finishedOrder.signed })).xtId, stored.finishedOrder.xtId);
+moved.set(orderer, 1 + 2 + 4);
+await assertMoved(20 + 5);
+
+step('A wrapper migrates.');
+const goldBefore = await goldOf(signer);
+await signer.b.migrateWrapper({ token: wrapper });
+assert.equal(await balanceOf(signer.b, await newWrapperOf(gold.address), signer.address), amount(moved.get(signer)));
+assert.equal(await wrappersOf(signer), 0n);
+assert.equal(await goldOf(signer), goldBefore);
+moved.delete(signer);
+
+step('The reserve is withdrawn, and the other wrappers go home.');
 const withdraw = { address: reserve, abi: reserveAbi, functionName: 'withdraw' };
 const localBefore = await balanceOf(funder.b, gold.address, funder.address);
 await mined(
   funder.b,
   funder.b.writeContract({ ...withdraw, args: [[wrapper, gold.address], maxUint256, funder.address] }),
 );
-assert.equal(await balanceOf(funder.b, gold.address, funder.address), localBefore + amount(30));
-moved.set(funder, 2 + 20);
+assert.equal(await balanceOf(funder.b, gold.address, funder.address), localBefore + amount(25));
+moved.set(funder, 2 + 20 + 5);
+/** Returns a transfer or a route that takes wrappers home. The SDK must find the bridge that has minted them. */
+async function wayHome(user, amount) {
+  const transfer = { ...newBridge, functionName: 'send', args: [BigInt(A), wrapper, amount, user.address] };
+  if (user !== orderer) return asCall(transfer);
+  const calls = () => [asCall({ ...gold, functionName: 'transfer', args: [user.address, amount] })];
+  return (await user.b.buildRoute({ chainId: A, spend: { token: wrapper, amount }, calls })).call();
+}
 const [firstOfHolder] = await Promise.all(
   [...moved].map(async ([user, whole]) => {
     const before = await goldOf(user);
-    const args = [BigInt(A), wrapper, amount(whole), user.address];
-    const xtId = await includeXt(user.b, asCall({ ...bridge, functionName: 'send', args }));
+    const xtId = await includeXt(user.b, await wayHome(user, amount(whole)));
     assert.equal(await goldOf(user), before + amount(whole));
     return xtId;
   }),

@@ -7,14 +7,8 @@ import { reserveAbi, reserveBytecode } from '@superblock/sdk';
 import { maxUint256 } from 'viem';
 import * as users from './users.mjs';
 
-const { A, B, amount, asCall, balanceOf, bridge, eventually, get, gold, includeXt, mined, move, step } = users;
+const { A, B, amount, asCall, balanceOf, bridge, eventually, get, gold, includeXt, mined, move, order, step } = users;
 const { funder, holder, orderer, signer, sponsored } = users;
-
-const order = (whole) => ({
-  ...move(orderer, whole),
-  spend: { token: gold.address, amount: amount(whole) },
-  maxFee: amount(1),
-});
 
 step('The holder locks tokens, and the funder opens a reserve.');
 await Promise.all(
@@ -39,7 +33,7 @@ const route = await holder.a.buildRoute({
 });
 const [, finishedOrder, { transactionHash: finishedTx }] = await Promise.all([
   includeXt(holder.a, route.call()),
-  orderer.a.sendOrder(order(1)),
+  orderer.a.sendOrder(order(orderer, 1)),
   mined(sponsored.wallet, sponsored.wallet.writeContract(move(sponsored, 1))),
 ]);
 await orderer.a.waitForOrder({ ...finishedOrder, until: 'INCLUDED' });
@@ -72,7 +66,8 @@ const unpublished = await eventually(async () => get(`superblocks/${(await get(`
 step('The leader stalls before a decision, so xTs, an order and sponsored transactions wait.');
 const signXt = async (user) => user.a.signXt({ prepared: await user.a.prepareXt({ calls: [asCall(move(user, 2))] }) });
 const [firstXt, secondXt] = await Promise.all([signXt(signer), signXt(funder)]);
-const signedOrder = await orderer.a.signOrder(order(2));
+const signedOrder = await orderer.a.signOrder(order(orderer, 2));
+const unsentOrder = await orderer.a.signOrder({ ...order(orderer, 4), deadline: Math.floor(Date.now() / 1000) + 3600 });
 const nonce = await sponsored.wallet.getTransactionCount(sponsored);
 const sendTx = (whole, nonce) => sponsored.wallet.writeContract({ ...move(sponsored, whole), nonce, gas: 1_000_000n });
 const failpoint = 'failpoints/slot.decided.Decided';
@@ -100,6 +95,7 @@ writeFileSync(
     waitingXts,
     finishedOrder,
     waitingOrder,
+    unsentOrder,
     nextTx,
     heldTx,
     missingNonce: nonce + 1,

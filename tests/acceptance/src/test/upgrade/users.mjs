@@ -9,7 +9,8 @@ const LIMIT_MS = 180_000;
 
 export const [A, B] = [77777, 88888];
 export const network = { ...devnet, url: process.env.SUPERBLOCK_URL };
-export const bridge = { address: getAddresses(network).bridge, abi: bridgeAbi };
+/** The released bridge. The users' clients pin no version. */
+export const bridge = { address: getAddresses({ ...network, version: 1 }).bridge, abi: bridgeAbi };
 export const gold = { address: devnetGold, abi: erc20Abi };
 export const amount = (whole) => parseEther(`${whole}`);
 
@@ -39,10 +40,18 @@ export const signer = user(3);
 export const orderer = user(4);
 /** Sends sponsored transactions. */
 export const sponsored = user(5);
+/** Sends orders while the rollups gain new contracts. */
+export const trader = user(6);
+/** Has used no contract of the release. */
+export const newcomer = user(7);
 
 /** Returns the call that bridges whole tokens of GOLD from A to a user's own address on B. */
 export function move(user, whole) {
   return { ...bridge, functionName: 'send', args: [BigInt(B), gold.address, amount(whole), user.address] };
+}
+
+export function order(user, whole) {
+  return { ...move(user, whole), spend: { token: gold.address, amount: amount(whole) }, maxFee: amount(1) };
 }
 
 export function asCall({ address, ...call }) {
@@ -53,6 +62,10 @@ export async function includeXt(client, call) {
   const xtId = await client.sendXt({ calls: [call] });
   await client.waitForXt({ xtId, until: 'INCLUDED' });
   return xtId;
+}
+
+export async function includeOrder(client, parameters) {
+  return client.waitForOrder({ ...(await client.sendOrder(parameters)), until: 'INCLUDED' });
 }
 
 export async function mined(client, sent) {

@@ -105,6 +105,11 @@ public class TestDevnet implements AutoCloseable {
     return new TestDevnet(options(data).client(clients));
   }
 
+  /** Continues a release's network, and leaves it to the test to deploy newer contracts. */
+  public static TestDevnet startKeepingContracts(Path data, RollupClient... clients) {
+    return new TestDevnet(options(data).client(clients).keepingContracts());
+  }
+
   protected static DevnetOptions options(Path data) {
     return DevnetOptions.keptIn(data)
         .slot(SLOT)

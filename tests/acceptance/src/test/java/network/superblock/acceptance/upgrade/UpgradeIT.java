@@ -5,16 +5,20 @@ import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import network.superblock.acceptance.Reputations;
+import network.superblock.acceptance.SdkScripts;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.cli.SuperblockCli;
 import network.superblock.devnet.network.RollupClient;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.opstack.OpPrograms;
 import network.superblock.protocol.XtId;
 import org.junit.jupiter.api.Assumptions;
@@ -23,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /** This build opens what the last release stored. See tests/README.md, "The upgrade tests". */
@@ -42,20 +45,28 @@ class UpgradeIT {
     var release = Release.checkout();
     var data = folder.resolve("network");
     var failpoints = Files.createDirectory(folder.resolve("failpoints"));
-    FileSystemUtils.copyRecursively(Path.of("src/test/upgrade"), folder);
+    var scripts = new SdkScripts(Path.of("src/test/upgrade"), folder);
     System.out.println("The upgrade runs in " + folder);
 
     try (var network = new ReleasedDevnet(release, data, failpoints, folder.resolve("old.log"))) {
-      runScript("store.mjs", release, network.awaitUrl());
+      scripts.run(
+          release,
+          "source network/env; SUPERBLOCK_URL=$URL node store.mjs",
+          Map.of("URL", network.awaitUrl()));
     }
 
-    run(
-        new ProcessBuilder("bash", "-ec", "[ -d node_modules ] || npm ci; npm run build")
-            .directory(ROOT.resolve("sdk/typescript").toFile()));
-    try (var network = TestDevnet.start(data, RollupClient.OP_STACK, RollupClient.ANVIL)) {
-      Files.writeString(
-          data.resolve("env"), "export SUPERBLOCK_L1=" + network.devnet().endpoints().l1());
-      runScript("reopen.mjs", ROOT, network.console().url());
+    try (var network =
+        TestDevnet.startKeepingContracts(data, RollupClient.OP_STACK, RollupClient.ANVIL)) {
+      scripts.run(
+          ROOT,
+          "node reopen.mjs",
+          Map.of(
+              "SUPERBLOCK_URL", network.console().url(),
+              "SUPERBLOCK_L1", network.devnet().endpoints().l1(),
+              "ADMIN_A", adminOptions(network, Rollup.number(0)),
+              "ADMIN_B", adminOptions(network, Rollup.number(1)),
+              "JOIN_A", joinOptions(network, Rollup.number(0)),
+              "JOIN_B", joinOptions(network, Rollup.number(1))));
 
       var result = JsonMapper.shared().readTree(folder.resolve("reopened.json"));
       var firstOfHolder = XtId.fromHex(result.required("firstOfHolder").stringValue());
@@ -66,32 +77,34 @@ class UpgradeIT {
     }
   }
 
-  /** Runs one of the users' scripts on the SDK of a checkout. */
-  private void runScript(String script, Path checkout, URI network) throws Exception {
-    var install =
-        """
-        rm -rf node_modules
-        mkdir -p node_modules/@superblock
-        ln -s "$SUPERBLOCK/sdk/typescript" node_modules/@superblock/sdk
-        ln -s "$SUPERBLOCK/sdk/typescript/node_modules/viem" node_modules/viem
-        source network/env
-        SUPERBLOCK_URL=$1 exec node "$0"
-        """;
-    var command = new ProcessBuilder("bash", "-ec", install, script, network.toString());
-    command.environment().put("SUPERBLOCK", checkout.toString());
-    run(command.directory(folder.toFile()));
+  /** Returns the options with which a rollup's admin sends transactions. */
+  private String adminOptions(TestDevnet network, Rollup rollup) throws IOException {
+    Files.writeString(folder.resolve("admin.key"), Accounts.owner().privateKey());
+    var node =
+        network
+            .devnet()
+            .chains()
+            .opChain(rollup)
+            .map(chain -> chain.client().node().rpc())
+            .orElse(network.console().rpcUrl(rollup.chain()));
+    return "--key-file=admin.key --node=" + node;
   }
 
-  private void run(ProcessBuilder command) throws Exception {
-    var log = folder.resolve("script.log");
-    var process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    try {
-      var exit = process.waitFor();
-      System.out.print(Files.readString(log));
-      assertThat(exit).as("%s", Files.readString(log)).isZero();
-    } finally {
-      process.destroyForcibly();
-    }
+  private String joinOptions(TestDevnet network, Rollup rollup) throws IOException {
+    var sequencer = network.devnet().endpoints().sequencers().get(rollup.chain());
+    var ofOpStack =
+        network
+            .devnet()
+            .chains()
+            .opChain(rollup)
+            .map(chain -> " --op-node=%s --sequencer=%s".formatted(chain.node().rpc(), sequencer));
+    return "%s --registry=%s --sequencer-address=%s --coordinator-address=%s%s"
+        .formatted(
+            adminOptions(network, rollup),
+            TestDevnet.ON_L1.registry(),
+            rollup.sequencer().address(),
+            rollup.coordinator().address(),
+            ofOpStack.orElse(""));
   }
 
   private static void assertAuditIsClean(TestDevnet network) {
