@@ -192,19 +192,22 @@ class OnchainOrderIT {
   }
 
   @Test
-  void aRefundThatFallsBehindTheBaseFeeIsReplaced() {
-    var id = open(order(STRANGER, FEE, FEE.multiply(BigInteger.TEN)));
+  void aRefundThatStaysInTheMempoolIsReplacedWithTheSameNonce() {
+    var id = open(order(STRANGER, FEE, FEE));
     work();
     pass(LIFETIME.plusSeconds(5));
+    var first = requireNonNull(row(id).refundTx());
 
-    for (var pause : List.of(Duration.ofSeconds(1), OrderRefunder.REPLACE_AFTER)) {
-      assertThat(NODE.nextNonce(REFUND_KEY)).isOne();
-      NODE.call("anvil_setNextBlockBaseFeePerGas", "0x77359400");
-      pass(pause);
-      assertThat(statusOf(id)).isEqualTo(Status.OPEN);
-    }
+    relayer.now = relayer.now.plus(OrderRefunder.REPLACE_AFTER).minusSeconds(1);
+    work();
+    assertThat(row(id).refundTx()).isEqualTo(first);
+    relayer.now = relayer.now.plusSeconds(1);
+    work();
+    var second = requireNonNull(row(id).refundTx());
     pass(Duration.ofSeconds(1));
 
+    assertThat(NODE.receipt(first)).isEmpty();
+    assertThat(NODE.receipt(second)).isPresent();
     assertThat(row(id).stage()).isEqualTo(Stage.REFUNDED);
     assertThat(NODE.nextNonce(REFUND_KEY)).isOne();
   }
