@@ -160,7 +160,7 @@ public final class OrderQuotes {
     };
   }
 
-  /** Returns the fee for a refund's highest gas limit, about twice what it usually needs. */
+  /** Returns the fee for a refund's highest gas limit, which leaves a margin for rising prices. */
   private BigInteger refundFeeOf(UnsignedOrder order, BigInteger input) {
     var chain = order.chainId();
     var cost = new RefundCost(chain, reads.pricesAfter(chain, reads.head(chain)));
