@@ -34,7 +34,7 @@ final class ReleasedDevnet implements AutoCloseable {
         new ProcessBuilder(
             checkout.resolve("superblock").toString(),
             "devnet",
-            "--client=op-stack,anvil",
+            "--client=op-stack,geth",
             "--slot=" + TestDevnet.SLOT.toSeconds(),
             "--free-ports",
             "--listen=" + port.address(),

@@ -19,6 +19,7 @@ import network.superblock.cli.SuperblockCli;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
+import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.opstack.OpPrograms;
 import network.superblock.protocol.XtId;
 import org.junit.jupiter.api.Assumptions;
@@ -41,7 +42,8 @@ class UpgradeIT {
   @Timeout(1800)
   void thisBuildContinuesAReleasedNetwork() throws Exception {
     Assumptions.assumeTrue(
-        OpPrograms.ofThisProcess().areInstalled(), "see CONTRIBUTING.md for the OP Stack");
+        OpPrograms.ofThisProcess().areInstalled() && Geth.isInstalled(),
+        "see CONTRIBUTING.md for geth and the OP Stack");
     var release = Release.checkout();
     var data = folder.resolve("network");
     var failpoints = Files.createDirectory(folder.resolve("failpoints"));
@@ -56,7 +58,7 @@ class UpgradeIT {
     }
 
     try (var network =
-        TestDevnet.startKeepingContracts(data, RollupClient.OP_STACK, RollupClient.ANVIL)) {
+        TestDevnet.startKeepingContracts(data, RollupClient.OP_STACK, RollupClient.GETH)) {
       scripts.run(
           ROOT,
           "node reopen.mjs",
@@ -80,14 +82,8 @@ class UpgradeIT {
   /** Returns the options with which a rollup's admin sends transactions. */
   private String adminOptions(TestDevnet network, Rollup rollup) throws IOException {
     Files.writeString(folder.resolve("admin.key"), Accounts.owner().privateKey());
-    var node =
-        network
-            .devnet()
-            .chains()
-            .opChain(rollup)
-            .map(chain -> chain.client().node().rpc())
-            .orElse(network.console().rpcUrl(rollup.chain()));
-    return "--key-file=admin.key --node=" + node;
+    return "--key-file=admin.key --node="
+        + network.devnet().endpoints().nodes().get(rollup.chain());
   }
 
   private String joinOptions(TestDevnet network, Rollup rollup) throws IOException {
