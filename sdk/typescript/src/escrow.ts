@@ -76,12 +76,14 @@ export async function waitForOpenOrder(client: Client, network: Network, paramet
     const { status, execution } = escrow;
     const hint = await hintFor(network, orderId, signal);
     if (status === 'Refunded') throw new OrderRefundedError({ orderId, ...hint }, abi);
-    const hinted = hint.xtId && !unrelated.has(hint.xtId)
-      ? await requestOnce(network, `xts/${hint.xtId}`, undefined, signal).then((xt) => [xt], () => [])
-      : [];
-    const mayHold = (xt: Schemas['XtReport']) => !unrelated.has(xt.xtId) && mayHaveRun(xt, execution);
-    xtId = hinted.find(mayHold)?.xtId;
-    if (status === 'Filled') xtId ??= (await xtsThatFilled(network, rollup, execution, signal)).find(mayHold)?.xtId;
+    const firstToRun = async (candidates: Hash[]) => {
+      for (const id of candidates.filter((it) => !unrelated.has(it))) {
+        if (mayHaveRun(await requestOnce(network, `xts/${id}`, undefined, signal), execution)) return id;
+      }
+      return undefined;
+    };
+    xtId = hint.xtId && await firstToRun([hint.xtId]).catch(() => undefined);
+    if (status === 'Filled') xtId ??= await firstToRun(await xtsThatFilled(network, rollup, execution, signal));
     if (!xtId) return undefined;
     const xt = await waitForXt(network, { xtId, until, abi, signal });
     try {
@@ -151,7 +153,7 @@ async function xtsThatFilled(network: Network, rollup: PublicClient, execution: 
     const [log] = await rollup.getContractEvents({ ...event, ...range });
     if (!log) continue;
     const { items } = await requestOnce(network, `xts?hash=${log.transactionHash}`, undefined, signal);
-    if (items.length > 0) return items;
+    if (items.length > 0) return items.map(({ xtId }) => xtId);
     if (latest.timestamp - (await rollup.getBlock({ blockHash: log.blockHash })).timestamp < REPORT_SECONDS) return [];
     throw new BadResponseError(`The order has run in the transaction ${log.transactionHash}, so do not open it again. `
       + 'The network knows no xT with that transaction.');

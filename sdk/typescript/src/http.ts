@@ -35,7 +35,7 @@ type Operations = { [path in Posted]: paths[`/api/v1/${path}`]['post'] } & {
   'xts/prepare?simulate=true': paths['/api/v1/xts/prepare']['post'];
   relayer: paths['/api/v1/relayer']['get'];
   rollups: paths['/api/v1/rollups']['get'];
-  [path: `orders/${Hash}`]: { requestBody?: never; responses: { 200: { content: { 'application/json': any } } } };
+  [path: `orders/${Hash}`]: paths['/api/v1/orders/{orderId}']['get'];
   [path: `xts?hash=${Hash}`]: paths['/api/v1/xts']['get'];
   [path: `xts/${Hash}`]: paths['/api/v1/xts/{xtId}']['get'];
 };

@@ -115,7 +115,7 @@ async function askRelayer(network: Network, terms: Terms, parameters: OrderParam
   const { chainId, user, token, forApp: amount, app, data, onchain, contracts: { orders: spender } } = terms;
   const offer = await request(relayerOf(network), 'relayer', undefined, signal);
   if (!isAddress(offer?.address)) throw refused('its terms cannot be read');
-  if (![offer.orders, (offer as any).spenders].flat().some((served) => isSame(served, spender))) {
+  if (![offer.orders, offer.spenders].flat().some((served) => isSame(served, spender))) {
     throw refused(`it does not use the Orders contract ${spender}; check the mailbox and the version of this package`);
   }
   const { abi, signatureGas } = parameters;
@@ -126,7 +126,7 @@ async function askRelayer(network: Network, terms: Terms, parameters: OrderParam
   const quote = await request(relayerOf(network), 'orders/quote', order, signal).catch((error) => {
     throw explained(error, abi);
   });
-  const amounts = [quote?.fee, quote?.leastFee, onchain ? (quote as any)?.refundFee : 0].map(String);
+  const amounts = [quote?.fee, quote?.leastFee, onchain ? quote?.refundFee : 0].map(String);
   if (!amounts.every((it) => /^\d{1,77}$/.test(it))) throw refused('its quote cannot be read');
   const [fee, leastFee, refundFee] = amounts.map(BigInt);
   const reusable: RelayerQuote = {

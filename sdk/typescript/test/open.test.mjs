@@ -37,7 +37,7 @@ async function connect(t, quote) {
     const { logs } = await a.request({ method: 'eth_getTransactionReceipt', params: [hash] });
     const xt = { xtId, status: 'INCLUDED', results: [{ chainId: A, transactions: [{ hash, logs }] }] };
     routes[`xts/${xtId}`] = () => xt;
-    routes[`xts?hash=${hash}`] = () => ({ items: [xt] });
+    routes[`xts?hash=${hash}`] = () => ({ items: [{ ...xt, results: undefined }] });
     return hash;
   }
   return { ...started, routes, build, fill };
