@@ -21,9 +21,17 @@ function assertKeeps(now, before, path) {
   for (const [key, value] of Object.entries(before)) assertKeeps(now?.[key], value, `${path}.${key}`);
 }
 
+/** Reads a record. An xT that calls no version of the contracts names the newest, so take the oldest from its list. */
+async function recordAt(path) {
+  const record = await get(path);
+  const callsAVersion = ({ contracts: it, calls }) => calls.some(({ to }) => to === it.orders || to === it.bridge);
+  if (!path.endsWith('/calls') || stored.records.get(path).some(callsAVersion)) return record;
+  return record.map(({ contracts, ...leg }) => ({ ...leg, contracts: { ...contracts, ...contracts.versions[0] } }));
+}
+
 step('Every record is still there.');
 assert.equal(bridge.address, stored.bridge, "the SDK's bridge");
-for (const [path, before] of stored.records) assertKeeps(await get(path), before, path);
+for (const [path, before] of stored.records) assertKeeps(await recordAt(path), before, path);
 assert.equal((await orderer.a.sendOrder({ signed: stored.finishedOrder.signed })).xtId, stored.finishedOrder.xtId);
 
 step('The unpublished superblock reaches L1 as it was built.');
