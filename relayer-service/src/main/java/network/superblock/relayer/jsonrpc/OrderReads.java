@@ -158,7 +158,8 @@ public final class OrderReads {
             data.toString(),
             "gas",
             hex(limit));
-    return unlessRefused(() -> number(nodes.call(chain, "eth_estimateGas", call)))
+    // Some clients default to the pending block, in which a refund would fail to replace itself.
+    return unlessRefused(() -> number(nodes.call(chain, "eth_estimateGas", call, "latest")))
         .filter(gas -> gas <= limit);
   }
 
