@@ -16,6 +16,7 @@ import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.jsonrpc.Quantity;
 import network.superblock.market.Trade.Outcome;
 import tools.jackson.databind.JsonNode;
 
@@ -131,6 +132,6 @@ final class Escrows {
   }
 
   private static BigInteger number(JsonNode receipt, String field) {
-    return new BigInteger(receipt.path(field).asString("0x0").substring(2), 16);
+    return Quantity.read(receipt.path(field).asString("0x0"));
   }
 }

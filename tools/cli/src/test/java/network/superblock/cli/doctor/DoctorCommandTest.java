@@ -115,7 +115,8 @@ class DoctorCommandTest {
     responses.put(
         "/api/v1/relayer",
         StubResponses.json(
-            new RelayerTerms(Address.ZERO, Address.ZERO, List.of(1L), List.of(), false, senders)));
+            new RelayerTerms(
+                Address.ZERO, Address.ZERO, List.of(), List.of(1L), List.of(), false, senders)));
     actuator(
         "relayer-service", "metrics/superblock.relayer.affordable.orders?tag=chain:1", gauge(0.0));
 
