@@ -16,9 +16,10 @@ public final class DataDirectoryLock implements AutoCloseable {
   private final Path path;
   private final FileChannel file;
 
-  /** Opens the directory's file {@code lock}, without locking it. */
+  /** Opens the directory's file {@code sequencer.lock}, without locking it. */
   public DataDirectoryLock(DataDirectory directory) {
-    this.path = directory.path().resolve("lock");
+    // In a devnet, the execution client shares this directory and locks the file "lock".
+    this.path = directory.path().resolve("sequencer.lock");
     try {
       Files.createDirectories(directory.path());
       this.file = FileChannel.open(path, CREATE, WRITE);
