@@ -64,9 +64,6 @@ class ComposeNetworkIT {
           "postgres",
           EmbeddedPostgres.start(PostgresOptions.temporary().on(port("postgres:5432"))));
       run(services.at("/contracts/command").asString());
-      Files.writeString(
-          directory.resolve("config.yml"),
-          local(Files.readString(Path.of("../../deploy/compose/services.yml"))));
       for (var service : services.properties()) {
         if (service.getValue().path("build").has("args")) {
           startService(service.getKey(), service.getValue());
@@ -127,8 +124,14 @@ class ComposeNetworkIT {
         EmbeddedKafka.start(KafkaOptions.temporary().on(port("kafka:9092")).with(settings)));
   }
 
-  /** Gives the service the settings that the Dockerfile gives it. */
-  private void startService(String name, JsonNode service) {
+  /** Gives the service the settings that the Dockerfile gives it, and a volume of its own. */
+  private void startService(String name, JsonNode service) throws IOException {
+    var volume = Files.createDirectory(directory.resolve(name));
+    var config = Files.readString(Path.of("../../deploy/compose/services.yml"));
+    var file =
+        Files.writeString(
+            directory.resolve(name + ".yml"),
+            local(config.replace("/var/lib/superblock", volume.toString())));
     var module = service.at("/build/args/0").asString().replace("SERVICE=", "");
     var port = port(name + ":8080");
     var settings =
@@ -141,7 +144,7 @@ class ComposeNetworkIT {
                 "spring.profiles.default",
                 module,
                 "spring.config.additional-location",
-                "file:" + directory.resolve("config.yml")));
+                "file:" + file));
     if (name.equals("p2p-gateway")) {
       settings.put("gateway.listen", "/ip4/127.0.0.1/tcp/0");
     }
@@ -162,10 +165,7 @@ class ComposeNetworkIT {
   }
 
   private String local(String text) {
-    return ADDRESS
-        .matcher(text)
-        .replaceAll(found -> "127.0.0.1:" + port(found.group()).number())
-        .replace("/var/lib/superblock", directory.toString());
+    return ADDRESS.matcher(text).replaceAll(found -> "127.0.0.1:" + port(found.group()).number());
   }
 
   private Port port(String address) {
