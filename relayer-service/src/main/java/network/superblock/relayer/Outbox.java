@@ -81,7 +81,7 @@ final class Outbox {
   record SignedXt(XtSubmission body, @Nullable Address user, Hash32 binding) {}
 
   /**
-   * What the relayer needs to give a request another xT.
+   * The stored data from which the relayer builds a request's next xT.
    *
    * @param request a signed order as JSON, or a raw transaction
    * @param spender the address of an order's contract
