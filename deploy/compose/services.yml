@@ -86,3 +86,8 @@ console:
   relayer-service: http://relayer-service:8080
   sequencers: [{ chain: 77777, url: "http://sequencer-a:8080" }, { chain: 88888, url: "http://sequencer-b:8080" }]
   gateways: [{ name: p2p-gateway, url: "http://p2p-gateway:8080" }]
+  reserves:
+    - { chain: 77777, address: "0x8cfb1d4425cca70f029a945c0a87ab711c803146" }
+    - { chain: 77777, address: "0xd0bf6656800a52220f8fcc221b99589eb62a8bd8" }
+    - { chain: 88888, address: "0x8cfb1d4425cca70f029a945c0a87ab711c803146" }
+    - { chain: 88888, address: "0x2e8fabd0290d247011368b28201f6a2117be45b0" }

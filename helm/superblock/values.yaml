@@ -36,6 +36,7 @@ l1:
 # `trustedNode` is the JSON-RPC of your own replica of an OP Stack rollup. It says which blocks are finalized.
 # `storageClass` is for the sequencer's small volume, which holds the heads that it has sent last.
 # `explorer` is the rollup's own block explorer. The console links to it.
+# `reserves` has the quoted addresses of the liquidity reserves on the rollup that the network lists for apps.
 rollups: {} # -- By chain id: `mailbox` with `runClients` or `engine`, or `sequencerUrl`; values.yaml has the rest
 
 # The clients of the rollups with runClients. `defaults` says on which nodes they run.

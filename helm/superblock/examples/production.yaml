@@ -24,6 +24,7 @@ rollups:
     planningNode: http://verifier-902.example.org:8545
     trustedNode: http://replica-902.example.org:8545
     explorer: https://explorer.other-team.example
+    reserves: ["0x3000000000000000000000000000000000000001"]
 keys:
   from: { postgres-password: { name: postgres-app, key: password } }
 kafka:

@@ -133,6 +133,13 @@ console:
       {{- end }}
     {{- end }}
   {{- end }}
+  {{- $reserves := list }}
+  {{- range $chain, $rollup := .root.Values.rollups }}
+    {{- range $rollup.reserves }}{{ $reserves = append $reserves (dict "chain" $chain "address" .) }}{{ end }}
+  {{- end }}
+  {{- with $reserves }}
+  reserves: {{ toJson . }}
+  {{- end }}
   {{- if hasKey .all "p2p-gateway" }}
   gateways: [{ name: p2p-gateway, url: "{{ include "superblock.url" (list .root "p2p-gateway") }}" }]
   {{- end }}

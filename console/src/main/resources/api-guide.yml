@@ -86,6 +86,7 @@ apps:
     response: {xtId: *xt}
   relayer.order: {tag: *orders}
   slots.rollups: {tag: *rollups}
+  console.reserves: {tag: *rollups}
   sequencer.call:
     tag: *rollups
     request: {jsonrpc: "2.0", id: 1, method: eth_chainId, params: []}

@@ -5,10 +5,12 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Positive;
 import jakarta.validation.constraints.PositiveOrZero;
+import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.api.network.NetworkReport.Kind;
+import network.superblock.ethereum.Address;
 import network.superblock.protocol.Redaction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -25,6 +27,7 @@ import org.springframework.validation.annotation.Validated;
  * @param superblockService the superblock service's HTTP address
  * @param sequencers addresses to use in place of the endpoints in the registry
  * @param gateways the p2p-gateways, if the network has any
+ * @param reserves the liquidity reserves through which apps find their routes, at most 256
  * @param relayerService absent if the network has no relayer
  * @param demos the signer of demo xTs, which only the devnet has
  * @param trustedProxies how many proxies in front of the console add to X-Forwarded-For
@@ -39,9 +42,12 @@ public record ConsoleProperties(
     URI superblockService,
     @DefaultValue({}) List<@Valid Sequencer> sequencers,
     @DefaultValue({}) List<@Valid Gateway> gateways,
+    @DefaultValue({}) @Size(max = MAX_RESERVES) List<@Valid Reserve> reserves,
     @Nullable URI relayerService,
     @Nullable URI demos,
     @DefaultValue("0") @PositiveOrZero int trustedProxies) {
+
+  static final int MAX_RESERVES = 256;
 
   /**
    * A rollup's sequencer.
@@ -79,6 +85,14 @@ public record ConsoleProperties(
     }
   }
 
+  /**
+   * A liquidity reserve that the network lists.
+   *
+   * @param chain the chain ID of its rollup
+   * @param address the reserve contract
+   */
+  public record Reserve(@Positive long chain, @NotNull Address address) {}
+
   public ConsoleProperties {
     requireAddress("console.slot-service", slotService);
     requireAddress("console.xt-queue-service", xtQueueService);
@@ -92,6 +106,7 @@ public record ConsoleProperties(
     }
     sequencers = List.copyOf(sequencers);
     gateways = List.copyOf(gateways);
+    reserves = List.copyOf(reserves);
   }
 
   List<Upstream> services() {

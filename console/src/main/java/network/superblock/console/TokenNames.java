@@ -2,12 +2,9 @@ package network.superblock.console;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
-import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
@@ -23,12 +20,8 @@ final class TokenNames {
   static final String TRANSFER =
       "0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef";
 
-  private static final String SYMBOL = "0x95d89b41";
-  private static final String DECIMALS = "0x313ce567";
-  private static final String GAS = "0x30000";
   private static final int TOKENS_PER_XT = 8;
   private static final int CACHE_SIZE = 1024;
-  private static final int MAX_RESPONSE_BYTES = 2048;
   private static final Duration RESPONSE_TTL = Duration.ofMinutes(10);
   private static final Duration FAILURE_TTL = Duration.ofSeconds(10);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -44,17 +37,11 @@ final class TokenNames {
 
   private record Token(long chain, String address) {}
 
-  private final Upstreams upstreams;
-  private final WebClient client;
+  private final ContractReads contracts;
   private final ConcurrentLruCache<Token, Mono<Name>> names;
 
-  TokenNames(Upstreams upstreams, WebClient client) {
-    this.upstreams = upstreams;
-    this.client =
-        client
-            .mutate()
-            .codecs(it -> it.defaultCodecs().maxInMemorySize(MAX_RESPONSE_BYTES))
-            .build();
+  TokenNames(ContractReads contracts) {
+    this.contracts = contracts;
     this.names = new ConcurrentLruCache<>(CACHE_SIZE, this::fetch);
   }
 
@@ -86,29 +73,13 @@ final class TokenNames {
   }
 
   private Mono<Name> fetch(Token token) {
-    return Mono.defer(() -> call(token, SYMBOL))
+    return contracts
+        .call(token.chain(), token.address(), "symbol()")
         .zipWhen(
-            _ -> call(token, DECIMALS),
+            _ -> contracts.call(token.chain(), token.address(), "decimals()"),
             (symbol, decimals) ->
                 new Name(Long.toString(token.chain()), token.address(), symbol, decimals))
         .timeout(TIMEOUT)
         .cache(_ -> RESPONSE_TTL, _ -> FAILURE_TTL, () -> FAILURE_TTL);
-  }
-
-  private Mono<String> call(Token token, String selector) {
-    var call = Map.of("to", token.address(), "data", selector, "gas", GAS);
-    var request =
-        Map.of("jsonrpc", "2.0", "id", 1, "method", "eth_call", "params", List.of(call, "latest"));
-    return Flux.fromIterable(upstreams.services())
-        .filter(service -> Objects.equals(service.chainId(), token.chain()))
-        .next()
-        .flatMap(sequencer ->
-            client
-                .post()
-                .uri(sequencer.url().resolve("/"))
-                .bodyValue(request)
-                .retrieve()
-                .bodyToMono(JsonNode.class))
-        .map(response -> response.required("result").asString());
   }
 }

@@ -48,10 +48,11 @@ class LiveXtsTest {
     var url = URI.create("http://127.0.0.1:" + server.port());
     var sequencers = List.of(new ConsoleProperties.Sequencer(1, url, null));
     var properties =
-        new ConsoleProperties("test", url, url, url, url, sequencers, List.of(), null, null, 1);
+        new ConsoleProperties(
+            "test", url, url, url, url, sequencers, List.of(), List.of(), null, null, 1);
     var client = WebClient.create();
     var upstreams = new Upstreams(properties, client, _ -> {});
-    xts = new LiveXts(properties, client, new TokenNames(upstreams, client));
+    xts = new LiveXts(properties, client, new TokenNames(new ContractReads(upstreams, client)));
     shared = new SharedReadsController(upstreams, client, xts, JsonMapper.shared());
   }
 

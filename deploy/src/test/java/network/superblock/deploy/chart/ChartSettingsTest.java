@@ -66,6 +66,8 @@ class ChartSettingsTest {
     "relayer-service, superblock.security.limit.trusted-proxies, 2",
     "console, console.trusted-proxies, 1",
     "console, console.relayer-service, http://one-superblock-relayer-service:8080",
+    "console, console.reserves[0].chain, 902",
+    "console, console.reserves[0].address, 0x3000000000000000000000000000000000000001",
     "console, console.sequencers[1].url, http://one-superblock-sequencer-901:8080",
     "console, console.sequencers[2].explorer, https://explorer.other-team.example",
     "console, console.sequencers[2].url, https://rpc.other-team.example"

@@ -37,6 +37,7 @@ class RefusedValuesTest {
     "services.sequencer-903.enabled=true, needs an entry with a mailbox",
     "services.p2p-gateway.config.gateway.chains=, gateway.chains",
     "rollups.901.mailbox=mailbox, /rollups/901/mailbox",
+    "rollups.901.reserves[0]=0x12, /rollups/901/reserves/0",
     "rollups.903.engine=http://geth:8551, mailbox",
     "rollups.901.opStack.members=3, each member has its own client",
     "rollups.902.opStack.members=1, /rollups/902",

@@ -13,7 +13,6 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
-import network.superblock.ethereum.transaction.Wei;
 
 /** Calls of the token bridge. See docs/apps/tokens.md. */
 public final class BridgeContract {
@@ -198,13 +197,14 @@ public final class BridgeContract {
 
   /**
    * Encodes the two calls that a rollup's bridge receives the first time that another rollup sends
-   * it ether: one deploys the wrapped ether token, and one mints it. They succeed only if they come
-   * from the local proxy of the other rollup's bridge.
+   * it ether or a token with 18 decimals: one deploys the wrapper, and one mints it. They succeed
+   * only if they come from the local proxy of the other rollup's bridge.
    */
-  public static List<Bytes> firstEtherFrom(ChainId home, Wei amount, Address to) {
-    var packed = "%016x%042x%064x".formatted(home.value(), 0, amount.amount());
+  public static List<Bytes> firstTransferFrom(
+      ChainId home, Address token, String name, String symbol, BigInteger amount, Address to) {
+    var packed = "%016x00%s%064x".formatted(home.value(), token.bytes().toHex(), amount);
     return List.of(
-        TOKEN_BRIDGE.call("createWrapper", home, Address.ZERO, word("Ether"), word("ETH"), 18L),
+        TOKEN_BRIDGE.call("createWrapper", home, token, word(name), word(symbol), 18L),
         TOKEN_BRIDGE
             .selector("receiveTokens")
             .concat(Bytes.fromHex("0x" + packed))

@@ -33,6 +33,7 @@ enum ContractArtifact {
   /** The init code of version 1 gives its addresses. */
   ORDERS_V1("Orders"),
   TOKEN_BRIDGE_V1("TokenBridge"),
+  RESERVE_V1("Reserve"),
 
   PING_PONG("PingPong"),
   TOKEN("CrosschainTokenV2"),

@@ -22,12 +22,13 @@ public final class Create2Deployer {
 
   private Create2Deployer() {}
 
-  static Bytes input(Hash32 salt, Bytes initCode) {
+  /** Returns the calldata that deploys a contract. */
+  public static Bytes input(Hash32 salt, Bytes initCode) {
     return salt.bytes().concat(initCode);
   }
 
   /** Returns the CREATE2 address of one of this project's contracts, which all use salt 0. */
-  static Address addressOf(Bytes initCode) {
+  public static Address addressOf(Bytes initCode) {
     return addressOf(Hash32.ZERO, initCode);
   }
 

@@ -3,6 +3,8 @@ package network.superblock.contracts;
 import static network.superblock.contracts.ContractArtifact.RESERVE;
 
 import java.math.BigInteger;
+import java.util.List;
+import java.util.stream.IntStream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
@@ -35,6 +37,9 @@ public final class ReserveContract {
     }
   }
 
+  private static final List<Bytes> CREATIONS =
+      List.of(ContractArtifact.RESERVE_V1.creation(), RESERVE.creation());
+
   private ReserveContract() {}
 
   /**
@@ -47,11 +52,29 @@ public final class ReserveContract {
     return RESERVE.creation(wrapper, local, fee, funder);
   }
 
+  /** Returns whether an account's code is that of a reserve, of any version and with any terms. */
+  public static boolean isDeployedAs(Bytes code) {
+    return CREATIONS.stream().anyMatch(creation -> endsWith(creation, code));
+  }
+
+  /** Init code ends with the runtime code, in which the immutables are still zero. */
+  private static boolean endsWith(Bytes creation, Bytes code) {
+    var start = creation.size() - code.size();
+    return start >= 0
+        && start < code.size()
+        && IntStream.range(0, code.size())
+            .allMatch(i -> creation.get(start + i) == 0 || creation.get(start + i) == code.get(i));
+  }
+
   /** Returns the bridge's call that exchanges all that an account has gained of a token. */
   public static BridgeContract.Call exchangeAll(Address reserve, Address token, Address receiver) {
     var data = RESERVE.call("exchange", token, 0L, 0L, receiver);
     return new BridgeContract.Call(
         reserve, token, BridgeContract.Call.ALL, Abi.SELECTOR_SIZE + AbiWord.SIZE, data);
+  }
+
+  public static ContractCall<Address> wrapper() {
+    return RESERVE.query(AbiValues::address, "wrapper");
   }
 
   public static ContractCall<Stock> stock() {

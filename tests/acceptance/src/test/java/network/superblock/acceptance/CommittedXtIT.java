@@ -18,17 +18,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import network.superblock.api.ApiJson;
 import network.superblock.api.block.BlockReport.Finality;
+import network.superblock.api.network.ReserveList;
 import network.superblock.api.superblock.SuperblockReport;
 import network.superblock.api.superblock.SuperblockReport.RollupBlock;
 import network.superblock.api.superblock.SuperblockState;
 import network.superblock.api.xt.EventReport;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.SettlementContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.DevReserve;
+import network.superblock.devnet.setup.EtherReserve;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -118,12 +124,34 @@ class CommittedXtIT {
   void bridgesMoveTokensFromChainToChain() {
     assertIsFinal(bridge);
     assertIsFinal(bridgeBack);
+    var lessTheReservesFee = new BigInteger("4997500000000000000");
     assertThat(tokens(network))
         .containsExactly(
             tokensBefore.get(0).subtract(Demo.BRIDGED),
-            tokensBefore.get(1).add(Demo.BRIDGED),
-            tokensBefore.get(2).add(Demo.BRIDGED),
+            tokensBefore.get(1).add(lessTheReservesFee),
+            tokensBefore.get(2).add(lessTheReservesFee),
             tokensBefore.get(3).subtract(Demo.BRIDGED));
+  }
+
+  @Test
+  void theNetworkListsAReserveForEtherAndOneForGoldOnEachRollup() {
+    var response = new RawHttp(network.console().url()).send("GET", "/api/v1/reserves");
+    var listed = ApiJson.MAPPER.readValue(response.text(), ReserveList.class).reserves();
+
+    var gold = RollupView.CONTRACTS.token();
+    var contracts = AppContracts.newest(RollupView.CONTRACTS.mailbox());
+    assertThat(listed)
+        .extracting(it -> List.of(it.chainId(), it.wrapper(), it.local(), it.fee()))
+        .containsExactly(
+            List.of(A, contracts.wrapperOf(B, Address.ZERO), Address.ZERO, 500L),
+            List.of(A, contracts.wrapperOf(B, gold), gold, 500L),
+            List.of(B, contracts.wrapperOf(A, Address.ZERO), Address.ZERO, 500L),
+            List.of(B, contracts.wrapperOf(A, gold), gold, 500L));
+    assertThat(listed.getFirst().address()).isEqualTo(EtherReserve.ADDRESS);
+    var stock = listed.getLast().stock();
+    assertThat(new BigInteger(stock.wrapper()).add(new BigInteger(stock.local())))
+        .as("exchanges only add to the sum")
+        .isGreaterThanOrEqualTo(DevReserve.ofGold(B, A).stock().shiftLeft(1));
   }
 
   /** Of who bridges from A on A and on B, of who bridges from B on A and on B. */

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.superblock.api.block.BlockReport.Finality;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.DevKey;
@@ -134,7 +135,11 @@ class ManyAtOnceIT {
   void noncesCountWhatWasIncludedAndNothingElse() {
     var after = nonces();
     for (var i = 0; i < XTS; i++) {
-      assertThat(used(i, after)).containsOnly(commits(sentXts.get(i)) ? 1L : 0L);
+      var xt = sentXts.get(i);
+      assertThat(used(i, after))
+          .containsExactly(
+              commits(xt) ? xt.transactionsOn(A).size() : 0L,
+              commits(xt) ? xt.transactionsOn(B).size() : 0L);
     }
     for (var i = XTS; i < XTS + PAYERS; i++) {
       assertThat(used(i, after)).containsOnly((long) PAYMENTS_EACH);
@@ -145,6 +150,8 @@ class ManyAtOnceIT {
   void tokensConserveOverTheChainsInEverySuperblock() {
     var holders = new TreeSet<>(Accounts.users());
     holders.add(Accounts.owner().address());
+    holders.add(BridgeContract.address(CONTRACTS.mailbox()));
+    network.devnet().chains().reserves().forEach(reserve -> holders.add(reserve.address()));
     // Earlier tests on the shared network may have sold tokens to pools and reserves.
     for (var rollup : network.bothRollups()) {
       holders.addAll(rollup.tokenRecipients(heads.getLast().of(rollup.chain())));

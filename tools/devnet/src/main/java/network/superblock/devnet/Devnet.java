@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.DevnetOptions.Hosting;
 import network.superblock.devnet.demo.DemoSigner;
@@ -25,6 +27,8 @@ import network.superblock.devnet.service.ServiceProcess;
 import network.superblock.devnet.service.ServiceRunner;
 import network.superblock.devnet.service.SharedJvm;
 import network.superblock.devnet.setup.ContractUpgrade;
+import network.superblock.devnet.setup.DevReserve;
+import network.superblock.devnet.setup.ReserveUpgrade;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.embedded.opstack.OpChain;
@@ -96,9 +100,18 @@ public final class Devnet implements AutoCloseable {
   }
 
   private void upgradeContracts(Consumer<String> progress) {
+    var missing = new ArrayList<DevReserve>();
     for (var on : chains().rollups()) {
+      var node = new NodeClient(on.node().rpc());
       var sequencer = requireNonNull(endpoints.sequencers().get(on.rollup().chain()));
-      ContractUpgrade.run(new NodeClient(on.node().rpc()), new NodeClient(sequencer), progress);
+      ContractUpgrade.run(node, new NodeClient(sequencer), progress);
+      chains().reserves().stream()
+          .filter(
+              it -> it.chain().equals(on.rollup().chain()) && node.codeAt(it.address()).isEmpty())
+          .forEach(missing::add);
+    }
+    if (!missing.isEmpty()) {
+      ReserveUpgrade.run(new SuperblockClient(endpoints.console()), missing, progress);
     }
   }
 

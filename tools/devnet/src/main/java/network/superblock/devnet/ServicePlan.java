@@ -98,6 +98,14 @@ public final class ServicePlan {
               .with(gateway + "name", rollup.chain())
               .with(gateway + "url", ports.of(Use.GATEWAY, rollup).http());
     }
+    var reserves = infrastructure.chains().reserves();
+    for (var i = 0; i < reserves.size(); i++) {
+      var reserve = "console.reserves[" + i + "].";
+      console =
+          console
+              .with(reserve + "chain", reserves.get(i).chain())
+              .with(reserve + "address", reserves.get(i).address());
+    }
     return console;
   }
 

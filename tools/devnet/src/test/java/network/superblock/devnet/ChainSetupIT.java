@@ -2,6 +2,7 @@ package network.superblock.devnet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,9 +17,12 @@ import network.superblock.contracts.Permit2;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.ReserveContract;
+import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
+import network.superblock.devnet.network.NetworkFacts;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.DevReserve;
 import network.superblock.devnet.setup.EtherReserve;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.ethereum.EthereumNode;
@@ -42,6 +46,18 @@ class ChainSetupIT {
         .contains(ChainSetup.ON_ROLLUPS.mailbox().toString());
   }
 
+  @Test
+  void theComposeFileListsTheDevnetsReserves() {
+    for (var rollup : List.of(Rollup.number(0), Rollup.number(1))) {
+      for (var reserve : DevReserve.inGenesisOf(rollup, 2)) {
+        assertThat(Path.of("../../deploy/compose/services.yml"))
+            .content()
+            .contains(
+                "{ chain: %s, address: \"%s\" }".formatted(reserve.chain(), reserve.address()));
+      }
+    }
+  }
+
   /** Anvil saves many whole states, so a state that grows with each block fills the disk. */
   @Test
   @Tag("acceptance")
@@ -52,7 +68,7 @@ class ChainSetupIT {
     for (var start = 0; start < 2; start++) {
       try (var node = EthereumNode.start(options)) {
         var l2 = new NodeClient(node.rpc());
-        ChainSetup.prepareRollup(l2, rollup, directory.resolve("state.json"));
+        ChainSetup.prepareRollup(l2, rollup, 2, directory.resolve("state.json"));
         for (var block = 0; block < 2; block++) {
           l2.call("evm_mine");
           roots.add(
@@ -71,21 +87,14 @@ class ChainSetupIT {
         var l2Node = EthereumNode.start(NodeOptions.l2(rollup.chain().value()))) {
       var l1 = new NodeClient(l1Node.rpc());
       var l2 = new NodeClient(l2Node.rpc());
-      var onRollup = ChainSetup.prepareRollup(l2, rollup);
+      var onRollup = ChainSetup.prepareRollup(l2, rollup, NetworkFacts.MAX_CHAINS);
       assertThat(l2.height()).isZero();
       assertThat(l2.read(onRollup.mailbox(), MailboxContract.coordinator()))
           .isEqualTo(rollup.coordinator().address());
       assertThat(l2.codeAt(Multicall3.ADDRESS)).isEqualTo(Multicall3.code());
       assertThat(l2.codeAt(Create2Deployer.ADDRESS)).isEqualTo(Create2Deployer.CODE);
       assertThat(l2.codeAt(Permit2.ADDRESS).size()).isPositive();
-      var bridge = BridgeContract.address(onRollup.mailbox());
-      var stock = l2.balance(bridge).amount();
-      assertThat(l2.read(EtherReserve.ADDRESS, ReserveContract.stock()))
-          .isEqualTo(new ReserveContract.Stock(stock, stock));
-      assertThat(l2.read(bridge, BridgeContract.books(Rollup.number(1).chain(), 0, 9)))
-          .as("the wrapper's supply, and the locked ether")
-          .extracting(BridgeContract.Book::amount)
-          .containsExactly(stock, stock);
+      assertHasBackedReserves(l2, DevReserve.on(l2, rollup, NetworkFacts.MAX_CHAINS));
 
       var onL1 = ChainSetup.prepareL1(l1, GENESIS, new NetworkId("test"));
       var entry =
@@ -115,5 +124,20 @@ class ChainSetupIT {
           .extracting(RegisteredRollup::endpoint)
           .isEqualTo(moved.toString());
     }
+  }
+
+  private static void assertHasBackedReserves(NodeClient l2, List<DevReserve> reserves) {
+    var bridge = BridgeContract.address(ChainSetup.ON_ROLLUPS.mailbox());
+    assertThat(reserves).hasSize(14).first().returns(EtherReserve.ADDRESS, DevReserve::address);
+    for (var reserve : reserves) {
+      var stock = reserve.stock();
+      assertThat(l2.read(reserve.address(), ReserveContract.stock()))
+          .isEqualTo(new ReserveContract.Stock(stock, stock));
+      assertThat(l2.read(reserve.wrapper(), TokenContract.totalSupply())).isEqualTo(stock);
+      assertThat(l2.read(bridge, BridgeContract.locked(reserve.peer(), reserve.token())))
+          .isEqualTo(stock);
+    }
+    assertThat(l2.balance(bridge).amount())
+        .isEqualTo(reserves.getFirst().stock().multiply(BigInteger.valueOf(7)));
   }
 }

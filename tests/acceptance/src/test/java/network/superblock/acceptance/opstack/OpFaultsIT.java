@@ -63,7 +63,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OpFaultsIT extends OnOpDevnet {
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final Address BRIDGE = BridgeContract.address(MAILBOX);
-  private static final Address TOKEN = ChainSetup.ON_ROLLUPS.token();
 
   /** This contract reverts if the block's number is above its argument. */
   private static final Bytes DEADLINE = Bytes.fromHex("0x5f354311600857005b5f5ffd");
@@ -95,10 +94,17 @@ class OpFaultsIT extends OnOpDevnet {
             network.client(A).timestampOf(network.height(A)).plusSeconds(2).isAfter(Instant.now()));
     var deadline = deployOnA(DEADLINE);
     var user = network.nextUser();
+    // GOLD would not do, because the bridge has locked some for the reserves.
+    var creation =
+        TokenContract.creation("Tin", "TIN", MAILBOX, user.address(), BigInteger.valueOf(20));
+    var token =
+        user.transact(network.client(A), Optional.empty(), creation, 4_000_000)
+            .created()
+            .orElseThrow();
     user.transact(
-        network.client(A), Optional.of(TOKEN), TokenContract.approve(BRIDGE, BigInteger.TEN), GAS);
+        network.client(A), Optional.of(token), TokenContract.approve(BRIDGE, BigInteger.TEN), GAS);
     var lastBlock = network.height(A) + 8;
-    var xt = firstMove(user, deadline, lastBlock);
+    var xt = firstMove(user, token, deadline, lastBlock);
     var mode = "mode --sequencer %s ".formatted(network.sequencer(A));
     network
         .devnet()
@@ -133,11 +139,11 @@ class OpFaultsIT extends OnOpDevnet {
                 network.sequencer(C));
     assertThat(OpDevnet.command(1, audit))
         .contains(xt.id().toString())
-        .contains("deficit: Token %s of rollup %s has a deficit of 10 ".formatted(TOKEN, A));
+        .contains("deficit: Token %s of rollup %s has a deficit of 10 ".formatted(token, A));
     var onA =
         " --token %s --node %s --url %s --key-file "
-            .formatted(TOKEN, network.sequencer(A), at.console());
-    var payer = network.keyFile(network.nextUser());
+            .formatted(token, network.sequencer(A), at.console());
+    var payer = network.keyFile(user);
     rollupCommand(0, "fill --amount 10 --partner-node " + network.sequencer(B) + onA + payer);
     assertThat(OpDevnet.command(1, audit)).doesNotContain("deficit", "surplus");
 
@@ -161,15 +167,15 @@ class OpFaultsIT extends OnOpDevnet {
     rollupCommand(0, limit + network.keyFile(Accounts.owner()));
     assertThat(OpDevnet.command(0, doctor + " --wait 1m"))
         .doesNotContain("WARN the bridge of rollup " + A);
-    assertThat(bringHome(user)).isEqualTo(10);
+    assertThat(bringHome(user, token)).isEqualTo(10);
     assertThat(OpDevnet.command(0, audit)).doesNotContain("deficit", "surplus");
   }
 
   /** Signs an xT that takes ten tokens from A to B, and fails on A after {@code lastBlock}. */
-  private XtRequest firstMove(DevKey user, Address deadline, long lastBlock) {
+  private XtRequest firstMove(DevKey user, Address token, Address deadline, long lastBlock) {
     var onA = network.client(A).nextNonce(user.address());
     var onB = network.client(B).nextNonce(user.address());
-    var send = BridgeContract.send(B, TOKEN, BigInteger.TEN, user.address());
+    var send = BridgeContract.send(B, token, BigInteger.TEN, user.address());
     var router = Optional.of(CallRouterContract.address(MAILBOX));
     var key = user.signingKey();
     return network
@@ -183,14 +189,14 @@ class OpFaultsIT extends OnOpDevnet {
   }
 
   /** Sends the ten wrappers to a new account on A, and returns what it has got. */
-  private BigInteger bringHome(DevKey user) {
+  private BigInteger bringHome(DevKey user, Address token) {
     var receiver = DevKey.named("the last holder").address();
-    var wrapper = network.client(B).read(BRIDGE, BridgeContract.wrapperOf(A, TOKEN));
+    var wrapper = network.client(B).read(BRIDGE, BridgeContract.wrapperOf(A, token));
     var send = BridgeContract.send(A, wrapper, BigInteger.TEN, receiver);
     var calls = UnsignedXt.of(B, UnsignedXt.UnsignedCall.of(user.address(), BRIDGE, send));
     var signer = new XtSigner(MAILBOX, List.of(user.signingKey()), Instant::now);
     awaitMined(submit(signer.sign(calls, network.queue().xts().prepare(calls))));
-    return network.client(A).read(TOKEN, TokenContract.balanceOf(receiver));
+    return network.client(A).read(token, TokenContract.balanceOf(receiver));
   }
 
   @Test

@@ -76,6 +76,8 @@ class FirstStepsIT {
           .containsSubsequence(
               "1 (success)",
               "1 (success)",
+              "1 (success)",
+              "1 (success)",
               "event:QUEUED",
               "event:FINALIZED",
               " commits\n",

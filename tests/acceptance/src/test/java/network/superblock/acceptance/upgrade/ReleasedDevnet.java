@@ -13,7 +13,7 @@ import network.superblock.client.ApiException;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
 
-/** Runs a release's own {@code superblock devnet}, with an OP rollup and a standalone rollup. */
+/** Runs a release's own {@code superblock devnet}. */
 final class ReleasedDevnet implements AutoCloseable {
   private static final Duration TO_START_OR_STOP = Duration.ofMinutes(5);
 
@@ -25,16 +25,18 @@ final class ReleasedDevnet implements AutoCloseable {
   /**
    * Starts the network in {@code data}.
    *
+   * @param clients each rollup's client, separated by commas
    * @param failpoints the folder in which the test arms the services' failpoints
    */
-  ReleasedDevnet(Path checkout, Path data, Path failpoints, Path log) throws IOException {
+  ReleasedDevnet(Path checkout, Path data, String clients, Path failpoints, Path log)
+      throws IOException {
     this.failpoints = failpoints;
     this.log = log;
     var command =
         new ProcessBuilder(
             checkout.resolve("superblock").toString(),
             "devnet",
-            "--client=op-stack,geth",
+            "--client=" + clients,
             "--slot=" + TestDevnet.SLOT.toSeconds(),
             "--free-ports",
             "--listen=" + port.address(),

@@ -15,13 +15,20 @@ import network.superblock.acceptance.Reputations;
 import network.superblock.acceptance.SdkScripts;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.api.ApiJson;
+import network.superblock.api.network.ReserveList;
+import network.superblock.api.network.ReserveList.ReserveReport;
+import network.superblock.api.network.ReserveList.ReserveStock;
 import network.superblock.cli.SuperblockCli;
+import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.EtherReserve;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.opstack.OpPrograms;
 import network.superblock.protocol.XtId;
+import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +57,8 @@ class UpgradeIT {
     var scripts = new SdkScripts(Path.of("src/test/upgrade"), folder);
     System.out.println("The upgrade runs in " + folder);
 
-    try (var network = new ReleasedDevnet(release, data, failpoints, folder.resolve("old.log"))) {
+    try (var network =
+        new ReleasedDevnet(release, data, "op-stack,geth", failpoints, folder.resolve("old.log"))) {
       scripts.run(
           release,
           "source network/env; SUPERBLOCK_URL=$URL node store.mjs",
@@ -75,6 +83,36 @@ class UpgradeIT {
       assertThat(Reputations.hasCovered(network, firstOfHolder))
           .as("the reputation that the holder earned before the upgrade covers its next xT")
           .isTrue();
+      assertAuditIsClean(network);
+    }
+  }
+
+  @Test
+  @Timeout(900)
+  void aReleasedDevnetGainsItsReservesOnce() throws Exception {
+    var data = folder.resolve("network");
+    var failpoints = Files.createDirectory(folder.resolve("failpoints"));
+    var log = folder.resolve("old.log");
+    try (var old = new ReleasedDevnet(Release.checkout(), data, "anvil,anvil", failpoints, log)) {
+      var _ = old.awaitUrl();
+    }
+
+    long nonce;
+    try (var network = TestDevnet.start(data, RollupClient.ANVIL, RollupClient.ANVIL)) {
+      var gold = new ReserveStock("10000" + "0".repeat(18), "10000" + "0".repeat(18));
+      var ether = new ReserveStock("100" + "0".repeat(18), "100" + "0".repeat(18));
+      var response = new RawHttp(network.console().url()).send("GET", "/api/v1/reserves");
+      assertThat(ApiJson.MAPPER.readValue(response.text(), ReserveList.class).reserves())
+          .noneMatch(reserve -> reserve.address().equals(EtherReserve.ADDRESS))
+          .extracting(ReserveReport::stock)
+          .containsExactly(ether, gold, ether, gold);
+      network.finalized(network.submit(network.sign(Demo.BRIDGE, Accounts.user(0))));
+      nonce = network.console().rollup(A).nextNonce(Accounts.faucet().address());
+    }
+
+    try (var network = TestDevnet.start(data, RollupClient.ANVIL, RollupClient.ANVIL)) {
+      assertThat(network.console().rollup(A).nextNonce(Accounts.faucet().address()))
+          .isEqualTo(nonce);
       assertAuditIsClean(network);
     }
   }

@@ -288,7 +288,9 @@ class RollupCommandsIT {
         node.read(CallRouterContract.address(MAILBOX), CallRouterContract.proxyOf(home, bridge));
     fund(node, proxy);
     var _ = node.call("anvil_impersonateAccount", proxy.toString());
-    for (var call : BridgeContract.firstEtherFrom(home, Wei.of(wei), STRANGER.address())) {
+    for (var call :
+        BridgeContract.firstTransferFrom(
+            home, Address.ZERO, "Ether", "ETH", BigInteger.valueOf(wei), STRANGER.address())) {
       node.awaitSuccess(node.sendAs(proxy, Optional.of(bridge), call, 500_000));
     }
   }

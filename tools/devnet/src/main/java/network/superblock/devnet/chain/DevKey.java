@@ -44,8 +44,14 @@ public record DevKey(String name, String privateKey) {
 
   /** Builds a transaction with the devnet's fees. An empty {@code to} creates a contract. */
   public static Transaction unsigned(long nonce, Optional<Address> to, Bytes data, long gas) {
+    return unsigned(nonce, to, Wei.ZERO, data, gas);
+  }
+
+  /** Builds a transaction with the devnet's fees that sends ether. */
+  public static Transaction unsigned(
+      long nonce, Optional<Address> to, Wei value, Bytes data, long gas) {
     return new Transaction(
-        Transaction.Type.DYNAMIC_FEE, nonce, gas, MAX_FEE, TIP, to, Wei.ZERO, data, List.of());
+        Transaction.Type.DYNAMIC_FEE, nonce, gas, MAX_FEE, TIP, to, value, data, List.of());
   }
 
   /** Builds and signs a transaction, and returns its raw bytes without sending it. */

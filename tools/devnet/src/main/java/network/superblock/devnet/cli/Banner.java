@@ -12,7 +12,9 @@ import network.superblock.devnet.Endpoints;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.DevReserve;
 import network.superblock.devnet.setup.EtherReserve;
+import network.superblock.devnet.setup.Rollup;
 
 /** Prints a devnet's URLs, contract addresses and test keys after startup. */
 final class Banner {
@@ -60,6 +62,7 @@ final class Banner {
   private static List<String> exports(Endpoints endpoints, AppContracts contracts) {
     var l1 = ChainSetup.ON_L1;
     var l2 = ChainSetup.ON_ROLLUPS;
+    var goldReserve = DevReserve.ofGold(Rollup.number(1).chain(), Rollup.number(0).chain());
     return List.of(
         export("SUPERBLOCK_URL", endpoints.console()),
         export("SUPERBLOCK_L1", endpoints.l1()),
@@ -75,6 +78,9 @@ final class Banner {
         export("MAILBOX", l2.mailbox()),
         export("PING_PONG", l2.pingPong()),
         export("ETHER_RESERVE", EtherReserve.ADDRESS),
+        "# On rollup 88888: the wrapper GOLD.77777, and the reserve that exchanges it for GOLD",
+        export("WRAPPED_GOLD", goldReserve.wrapper()),
+        export("GOLD_RESERVE", goldReserve.address()),
         "# Contracts on L1, and the key of their owner",
         export("REGISTRY", l1.registry()),
         export("SETTLEMENT", l1.settlement()),

@@ -28,8 +28,7 @@ import picocli.CommandLine.Parameters;
     description = "Sends 10 ether and 100 GOLD to an address on each rollup of a devnet.")
 final class FaucetCommand implements Runnable {
 
-  /** The handbook uses the first test accounts, and the live page's demos those after this one. */
-  private static final DevKey FUNDER = Accounts.user(7);
+  private static final DevKey FUNDER = Accounts.faucet();
 
   private static final Wei ETHER = new Wei(BigInteger.TEN.pow(19));
   private static final BigInteger GOLD = BigInteger.TEN.pow(20);

@@ -116,9 +116,9 @@ final class SetupAnvilCommand implements Callable<Integer> {
     }
   }
 
-  private static RegisteredRollup rollup(Rollup rollup, URI node, URI endpoint) {
+  private RegisteredRollup rollup(Rollup rollup, URI node, URI endpoint) {
     var client = new NodeClient(node);
-    ChainSetup.prepareRollup(client, rollup);
+    ChainSetup.prepareRollup(client, rollup, rollups.size());
     return ChainSetup.registration(rollup, RollupKind.STANDALONE, client.genesis(), endpoint);
   }
 }

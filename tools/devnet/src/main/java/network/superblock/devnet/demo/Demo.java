@@ -9,7 +9,7 @@ import network.superblock.protocol.queue.StatusName;
 public enum Demo {
   /** A demo xT with a cyclic dependency: each leg needs the other leg's message. */
   PINGPONG("A sends PING and B replies PONG"),
-  BRIDGE("GOLD's own contracts burn 5 GOLD on A and mint them on B"),
+  BRIDGE("the bridge wraps 5 GOLD of A, and a reserve exchanges them for B's GOLD"),
   BRIDGE_NO_FUNDS("the user bridges too many tokens, so the xT aborts"),
   RELAY("A and B pass a message back and forth in four hops"),
   RECEIVE_WITHOUT_SEND("B waits for a message that A never writes, so the xT aborts"),

@@ -2,6 +2,7 @@ package network.superblock.devnet.demo;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,7 +13,6 @@ import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.XtRequest;
@@ -57,11 +57,15 @@ public final class Demos {
 
   /** Signs a new xT with the user's pending nonces, and does not send it. */
   public XtRequest sign(Demo demo, DevKey user, ChainId a, ChainId b) {
-    var calls = new DemoCalls(a, b, user.address(), session()).of(demo);
-    return newXt()
-        .add(a, user.signingKey(), unsigned(calls.getFirst(), user, a))
-        .add(b, user.signingKey(), unsigned(calls.getLast(), user, b))
-        .sign();
+    var xt = newXt();
+    var nonces = new HashMap<ChainId, Long>();
+    for (var call : new DemoCalls(a, b, user.address(), session()).of(demo)) {
+      long nonce = nonces.computeIfAbsent(call.chain(), it -> rollup(it).nextNonce(user.address()));
+      nonces.put(call.chain(), nonce + 1);
+      var body = DevKey.unsigned(nonce, Optional.of(call.contract()), call.input(), GAS);
+      xt.add(call.chain(), user.signingKey(), body);
+    }
+    return xt.sign();
   }
 
   /** Returns an xT builder with this network's id and a deadline. Thread-safe. */
@@ -86,11 +90,6 @@ public final class Demos {
       }
     }
     throw failure;
-  }
-
-  private Transaction unsigned(DemoCalls.Invocation call, DevKey user, ChainId chain) {
-    var nonce = rollup(chain).nextNonce(user.address());
-    return DevKey.unsigned(nonce, Optional.of(call.contract()), call.input(), GAS);
   }
 
   private Hash32 session() {

@@ -17,6 +17,7 @@ import network.superblock.devnet.network.NetworkFacts;
 import network.superblock.devnet.network.Ports;
 import network.superblock.devnet.network.Ports.Use;
 import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.DevReserve;
 import network.superblock.devnet.setup.GenesisState;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.ethereum.EthereumNode;
@@ -57,6 +58,7 @@ public final class Chains {
   private final Optional<GethL1> gethL1;
   private final EthereumNode l1;
   private final List<RollupNode> rollups;
+  private final List<DevReserve> reserves;
 
   /** Starts L1 and the rollups, deploying contracts and registering rollups where needed. */
   Chains(
@@ -79,6 +81,11 @@ public final class Chains {
             .map(GethL1::node)
             .orElseGet(() -> shutdown.start("L1", () -> EthereumNode.start(options)));
     this.rollups = facts.rollups().stream().map(this::startRollup).toList();
+    this.reserves =
+        rollups.stream()
+            .map(on -> DevReserve.on(new NodeClient(on.node().rpc()), on.rollup(), facts.chains()))
+            .flatMap(List::stream)
+            .toList();
     var client = l1Client();
     ChainSetup.prepareL1(client, facts.genesisHash(), new NetworkId(facts.id()));
     var verified =
@@ -105,6 +112,11 @@ public final class Chains {
     return rollups;
   }
 
+  /** Returns the reserves that the network lists. A saved network may have yet to gain some. */
+  public List<DevReserve> reserves() {
+    return reserves;
+  }
+
   /** Returns a started rollup's OP Stack processes, or empty for a standalone rollup. */
   public Optional<OpChain> opChain(Rollup rollup) {
     return Optional.ofNullable(opChains.get(rollup));
@@ -117,7 +129,9 @@ public final class Chains {
       case ANVIL -> startAnvil(rollup, genesis);
       case GETH -> startGeths(rollup, genesis);
       case OP_STACK ->
-          startOpRollup(rollup, OpChainOptions.of(genesis.chainId()).with(GenesisState.of(rollup)));
+          startOpRollup(
+              rollup,
+              OpChainOptions.of(genesis.chainId()).with(GenesisState.of(rollup, facts.chains())));
     };
   }
 
@@ -126,12 +140,12 @@ public final class Chains {
     var options = NodeOptions.l2(genesis.chainId()).from(genesis).on(ports.of(Use.NODE, rollup));
     var node = shutdown.start(name, () -> EthereumNode.start(options.keptIn(data.resolve(name))));
     var client = new NodeClient(node.rpc());
-    ChainSetup.prepareRollup(client, rollup, data.resolve(name, "state.json"));
+    ChainSetup.prepareRollup(client, rollup, facts.chains(), data.resolve(name, "state.json"));
     return new RollupNode(rollup, node, Optional.empty(), Optional.empty());
   }
 
   private RollupNode startGeths(Rollup rollup, Genesis genesis) {
-    var options = GethOptions.of(genesis).with(GenesisState.of(rollup));
+    var options = GethOptions.of(genesis).with(GenesisState.of(rollup, facts.chains()));
     var builder = startGeth("rollup-", rollup, options, Use.NODE, Use.ENGINE);
     var verifier = startGeth("verifier-", rollup, options, Use.VERIFIER, Use.VERIFIER_ENGINE);
     return new RollupNode(rollup, builder.node(), Optional.of(builder), Optional.of(verifier));

@@ -47,6 +47,14 @@ public final class Accounts {
     return DevKey.named("user " + index);
   }
 
+  /**
+   * Returns the test account that gives ether and GOLD away. The handbook uses the first test
+   * accounts, and the live page's demos those after this one.
+   */
+  public static DevKey faucet() {
+    return user(7);
+  }
+
   public static List<Address> users() {
     return IntStream.range(0, USERS).mapToObj(i -> user(i).address()).toList();
   }

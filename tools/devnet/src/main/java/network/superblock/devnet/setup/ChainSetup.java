@@ -30,7 +30,7 @@ public final class ChainSetup {
   private static final String BLOCK_HASH_HISTORY = "0x0000f90827f1c53a10cb7a02335b175320002935";
 
   /** Bytecode that does nothing: a single STOP opcode. */
-  private static final String STOP = "0x00";
+  static final String STOP = "0x00";
 
   private ChainSetup() {}
 
@@ -56,10 +56,13 @@ public final class ChainSetup {
     return ON_L1;
   }
 
-  /** Adds the contracts and accounts to the genesis state of a rollup's anvil. */
-  public static RollupDeployment prepareRollup(NodeClient l2, Rollup rollup) {
+  /**
+   * Adds the contracts and accounts to the genesis state of a rollup's anvil, in a devnet with this
+   * many rollups.
+   */
+  public static RollupDeployment prepareRollup(NodeClient l2, Rollup rollup, int chains) {
     if (l2.height() == 0) {
-      GenesisState.apply(GenesisState.of(rollup), l2);
+      GenesisState.apply(GenesisState.of(rollup, chains), l2);
       // Disable EIP-2935: it would add up to 8,191 hashes to each of anvil's 128 saved states.
       l2.call("anvil_setCode", BLOCK_HASH_HISTORY, STOP);
     }
@@ -67,11 +70,11 @@ public final class ChainSetup {
   }
 
   /** Deploys a rollup's contracts on anvil, and saves the state at once to survive a crash. */
-  public static void prepareRollup(NodeClient l2, Rollup rollup, Path state) {
+  public static void prepareRollup(NodeClient l2, Rollup rollup, int chains, Path state) {
     if (l2.height() > 0) {
       return;
     }
-    prepareRollup(l2, rollup);
+    prepareRollup(l2, rollup, chains);
     GenesisState.save(l2, state);
   }
 

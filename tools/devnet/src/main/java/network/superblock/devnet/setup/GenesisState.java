@@ -51,7 +51,16 @@ public final class GenesisState {
 
   private GenesisState() {}
 
+  /** Builds a rollup's state for a devnet of two rollups. */
   public static SortedMap<Address, Account> of(Rollup rollup) {
+    return of(rollup, 2);
+  }
+
+  /**
+   * Builds a rollup's state, with reserves for the other rollups among the first {@code chains}.
+   */
+  public static SortedMap<Address, Account> of(Rollup rollup, int chains) {
+    var reserves = DevReserve.inGenesisOf(rollup, chains);
     var chainId = rollup.chain().value();
     var options = NodeOptions.l2(chainId).mining(new Mining.EveryTransaction());
     try (var node = EthereumNode.start(options)) {
@@ -63,7 +72,7 @@ public final class GenesisState {
       var owner = Accounts.owner();
       var contracts = ChainSetup.ON_ROLLUPS;
       var coordinator = rollup.coordinator().address();
-      for (var step : contracts.steps(coordinator, SUPPLY)) {
+      for (var step : contracts.steps(coordinator, SUPPLY.add(GenesisReserves.goldFor(reserves)))) {
         owner.transact(chain, step.to(), step.data(), CREATION_GAS);
       }
       var wanted = new HashSet<>(funded);
@@ -82,7 +91,7 @@ public final class GenesisState {
       owner.transact(
           chain, Optional.of(bridge), BridgeContract.setUnlimitedByDefault(true), CALL_GAS);
       setUpToken(chain, rollup);
-      wanted.addAll(EtherReserve.open(chain, rollup));
+      wanted.addAll(GenesisReserves.open(chain, reserves));
       var accounts = dump(chain);
       accounts.keySet().retainAll(wanted);
       accounts.put(
