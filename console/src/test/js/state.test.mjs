@@ -7,7 +7,7 @@ import { clockOf, positionIn } from '../../main/resources/page/js/state/slots.js
 import { progressOf, timeTaken } from '../../main/resources/page/js/state/xts.js';
 import { brokenXts, troubles } from '../../main/resources/page/js/state/progress.js';
 import { newestFirst } from '../../main/resources/page/js/state/superblocks.js';
-import { announcement, servicesOf, summary } from '../../main/resources/page/js/state/services.js';
+import { announcement, servicesOf, statusOf, summary } from '../../main/resources/page/js/state/services.js';
 
 const XT = `0x${'ab'.repeat(32)}`;
 const BEGIN = Date.parse('2026-01-01T00:00:00Z');
@@ -168,6 +168,15 @@ test('a service that goes and comes back is said so', () => {
   assert.equal(announcement(lost.services, back.services), 'xt-queue-service is back');
   assert.equal(announcement(back.services, back.services), null);
   assert.equal(summary(play(configured).services).tone, 'wait');
+});
+
+test('a service whose health check fails is held up, and nothing is known without a connection', () => {
+  const health = { components: { node: { status: 'DOWN', details: { reason: 'its node does not respond' } } } };
+  const live = play(configured, { type: 'service/state', id: 'slots', label: 'slots', status: 'live', at: BEGIN });
+  const frozen = reduce(live, { type: 'progress', id: 'slots', health });
+  const offline = reduce(frozen, { type: 'connection', isLost: true });
+  const online = reduce(offline, { type: 'connection', isLost: false });
+  assert.deepEqual([live, frozen, offline, online].map((state) => statusOf(state, 'slots')), ['live', 'held', 'unknown', 'held']);
 });
 
 test('what happens is told in words, newest first', () => {

@@ -33,21 +33,29 @@ async function start() {
   document.title = `${network.name} – Superblock console`;
   const store = storeOf(draw());
   let services = servicesOf(network);
-  let watching = watch(services, store);
-  // The registry can gain or lose a rollup while the page is open.
-  repeat(10_000, async () => {
-    const next = await fetchJson('/api/v1/network').then(servicesOf, () => services);
-    if (JSON.stringify(next) === JSON.stringify(services)) return;
-    watching.abort();
-    services = next;
-    watching = watch(services, store);
-  });
+  let watching = watch(services, store, checkNetwork);
+  repeat(10_000, checkNetwork);
+  addEventListener('offline', () => store.dispatch({ type: 'connection', isLost: true }));
+  addEventListener('online', checkNetwork);
   if (network.demos) offerDemos(store);
   tick(store);
+
+  /** Notices a lost connection, a rollup that has joined or left, and another network at the same address. */
+  async function checkNetwork() {
+    const latest = await fetchJson('/api/v1/network').catch((failure) => {
+      if (!failure.status) store.dispatch({ type: 'connection', isLost: true });
+    });
+    if (!latest) return;
+    if (latest.name !== network.name) return location.reload();
+    if (JSON.stringify(servicesOf(latest)) === JSON.stringify(services) && !store.state.isOffline) return;
+    watching.abort();
+    services = servicesOf(latest);
+    watching = watch(services, store, checkNetwork);
+  }
 }
 
 /** Subscribes to the services' events and health. Returns an AbortController that stops it. */
-function watch(services, store) {
+function watch(services, store, onReconnect) {
   const watching = new AbortController();
   const { signal } = watching;
   const dispatch = (action) => signal.aborted || store.dispatch(action);
@@ -58,17 +66,26 @@ function watch(services, store) {
     const check = (name) => fetchJson(`/shared/${service.id}/actuator/health/${name}`);
     // The relayer has no event stream, so poll its readiness instead.
     if (service.kind !== 'relayer') listeners.set(service.id, listener);
-    else repeat(3000, async () => listener({ type: await check('readiness').then(() => 'connected', () => 'unreachable') }), signal);
+    else repeat(3000, async () => {
+      const type = await check('readiness').then(() => 'connected', () => 'unreachable');
+      if (!store.state.isOffline) listener({ type });
+    }, signal);
     if (!WITH_PROGRESS.includes(service.kind)) continue;
     // Poll the health checks: an event stream stays connected even when its service stalls.
     repeat(3000, async () => {
       // A failing health check returns 503, with the same JSON format.
-      const health = await check('progress').catch((failure) => failure.json);
-      dispatch({ type: 'progress', id: service.id, health });
+      const { json: health, status } = await check('progress').then((json) => ({ json, status: 200 }), (failure) => failure);
+      // Without a response from the console, nothing is known about the service.
+      if (status) dispatch({ type: 'progress', id: service.id, health });
     }, signal);
   }
-  signal.onabort = follow((event) => listeners.get(event.service)?.(event),
-    () => listeners.forEach((listener) => listener({ type: 'unreachable' })));
+  signal.onabort = follow((event) => {
+    if (store.state.isOffline) {
+      dispatch({ type: 'connection', isLost: false });
+      void onReconnect();
+    }
+    listeners.get(event.service)?.(event);
+  }, () => dispatch({ type: 'connection', isLost: true }));
   return watching;
 }
 
@@ -100,16 +117,16 @@ function draw() {
 
 function paint(state, before) {
   const changed = (...parts) => parts.some((part) => state[part] !== before[part]);
-  if (changed('slots', 'lanes', 'progress')) drawLanes(state);
+  if (changed('slots', 'lanes', 'services', 'progress', 'isOffline')) drawLanes(state);
   if (changed('slots')) {
     drawPast(state.slots);
-    drawClock(state.slots);
+    drawClock(state);
   }
   if (changed('xts')) drawXts(state.xts);
   if (changed('superblocks')) drawSuperblocks(state.superblocks);
   if (changed('peers', 'services')) drawPeers(state);
   if (changed('log')) drawLog(state.log);
-  if (changed('services', 'progress')) drawServices(state);
+  if (changed('services', 'progress', 'isOffline')) drawServices(state);
 }
 
 function listen(service, dispatch, signal) {
@@ -141,7 +158,7 @@ function tick(store) {
   const step = (at) => {
     if (at - last >= (calm.matches ? 1000 : 50)) {
       last = at;
-      drawClock(store.state.slots);
+      drawClock(store.state);
     }
     requestAnimationFrame(step);
   };

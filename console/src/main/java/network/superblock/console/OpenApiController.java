@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.network.NetworkReport.Kind;
 import org.springframework.core.env.Environment;
@@ -54,6 +56,7 @@ class OpenApiController {
 
   private Mono<JsonNode> merge(String ownPort) {
     var self = URI.create("http://127.0.0.1:" + ownPort);
+    var missing = new ConcurrentSkipListSet<String>();
     // Merge a sequencer's OpenAPI document last, so that it overrides nothing: a third party may
     // run that sequencer.
     var others =
@@ -63,10 +66,24 @@ class OpenApiController {
             .flatMapSequential(each ->
                 read(each.kind().name().toLowerCase(Locale.ROOT), each.url())
                     .map(part -> routed(each, part))
+                    .doOnError(_ -> missing.add(each.name()))
                     .onErrorComplete());
     return Flux.mergeSequential(read(ConsoleApplication.NAME, self).onErrorComplete(), others)
         .collect(() -> guide.path("document").deepCopy(), OpenApiController::add)
-        .map(this::appsFirst);
+        .map(this::appsFirst)
+        .doOnNext(whole -> noteMissing(whole, missing));
+  }
+
+  /** Starts the document's description with the services whose operations it lacks. */
+  private static void noteMissing(JsonNode whole, Set<String> services) {
+    if (!services.isEmpty()) {
+      var info = whole.withObjectProperty("info");
+      info.put(
+          "description",
+          "**This document is incomplete.** There was no response from %s. Reload to try again.\n\n"
+                  .formatted(String.join(", ", services))
+              + info.path("description").asString());
+    }
   }
 
   /** Lists the OpenAPI operations for app developers first, and gives them tags and examples. */

@@ -12,6 +12,9 @@ export const MOST_ROLLUPS = 32;
 /** The maximum number of a transaction's on-chain orders that the relayer is asked about. */
 export const MOST_ORDERS = 12;
 
+/** The maximum number of a slot's xTs among the hits. Its superblock's page lists all that have settled. */
+const MOST_XTS = 20;
+
 export const chainsOf = (network) => network.services.flatMap((service) => service.chainId ?? []);
 
 /**
@@ -39,6 +42,7 @@ export async function find(term, network, cursor) {
   const hits = await collect([
     ...(term.kind === 'hash' ? [['xTs', xts(term.value)]] : []),
     ...(cursor ? [] : [['Superblocks', superblocks(term.value)]]),
+    ...(cursor || term.kind === 'hash' ? [] : [['Slots', slot(term.value)]]),
     ['Blocks', blocks],
   ]);
   // Anybody can wrap another user's transaction in a failing xT, so list such xTs only if there is no other hit.
@@ -93,6 +97,18 @@ async function xts(hash) {
 async function superblocks(name) {
   const { number, hash } = await fetchJson(`/api/v1/superblocks/${name}`);
   return [{ title: `Superblock #${count(number)}`, hash, path: pathOf('superblock', name) }];
+}
+
+/** Finds the superblock that a slot has ended with, and its xTs. */
+async function slot(number) {
+  const { items } = await fetchJson(`/api/v1/superblocks?slot=${number}`);
+  if (items.length === 0) return [];
+  const { hash, number: height, includedXts } = await fetchJson(`/api/v1/superblocks/${items[0].hash}`);
+  const ofSlot = ` of slot ${count(BigInt(number))}`;
+  return [
+    { title: `Superblock #${count(height)}${ofSlot}`, hash, path: pathOf('superblock', hash) },
+    ...includedXts.slice(0, MOST_XTS).map(xtHit).map((hit) => ({ ...hit, title: hit.title + ofSlot })),
+  ];
 }
 
 async function transactions(chain, hash) {

@@ -24,6 +24,12 @@ function withStatus(state, { id, status, at }) {
   return { ...state, [id]: { ...known, status, since: at } };
 }
 
+/** Returns what the page knows of a service: `connecting`, `live`, `held`, `lost` or `unknown`. */
+export function statusOf({ services, progress, isOffline }, id) {
+  if (isOffline) return 'unknown';
+  return services[id]?.status === 'live' && progress[id]?.reasons.length > 0 ? 'held' : services[id]?.status;
+}
+
 /** Summarizes the services' status for the page header. */
 export function summary(state, troubles = []) {
   const all = Object.values(state);

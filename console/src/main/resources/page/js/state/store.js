@@ -10,6 +10,7 @@ import { noXts, xts } from './xts.js';
 
 export const nothing = {
   services: {}, progress: {}, slots: noSlots, lanes: {}, xts: noXts, superblocks: {}, peers: {}, log: [],
+  isOffline: false,
 };
 
 export function reduce(state, action) {
@@ -22,6 +23,8 @@ export function reduce(state, action) {
     superblocks: superblocks(state.superblocks, action),
     peers: peers(state.peers, action),
     log: log(state.log, action),
+    // While the page cannot reach the console, the rest of the state is only the last that it saw.
+    isOffline: action.type === 'connection' ? action.isLost : state.isOffline,
   };
 }
 

@@ -13,7 +13,13 @@ const MEANINGS = {
   CLOSED: 'the next slot is about to start',
 };
 
-export function drawClock(slots) {
+export function drawClock({ slots, isOffline }) {
+  if (isOffline) {
+    set(byId('slot-state'), 'data-state', 'none');
+    text(byId('slot-state-text'), 'Unknown');
+    text(byId('countdown'), 'the connection is lost');
+    return;
+  }
   const clock = clockOf(slots, Date.now() + slots.offset);
   if (!clock) return;
   const { slot, phase } = clock;
@@ -33,7 +39,7 @@ export function drawClock(slots) {
 }
 
 function countdown(clock) {
-  if (clock.overdue) return 'overdue: the publisher is late, but rollups keep making blocks';
+  if (clock.overdue) return 'overdue: the publisher is late';
   return clock.untilSeal > 0 ? `sealed in ${wholeSeconds(clock.untilSeal)}` : 'sealed now';
 }
 

@@ -1,6 +1,7 @@
 // Renders each rollup's row on the current slot's timeline, and the previous slots.
 
 import { byId, el, hidden, keyed, set, text } from '../dom.js';
+import { statusOf } from '../state/services.js';
 import { positionIn } from '../state/slots.js';
 import { clockTime, count, plural, sequencerState, short, wholeSeconds } from '../text.js';
 
@@ -15,6 +16,8 @@ const MARKS = {
   'block-xt': 'block with xT',
   rejected: 'block rejected',
 };
+
+const UNSEEN = { lost: 'sequencer unreachable', unknown: 'unknown' };
 
 export function drawLanes(state) {
   const { slots, lanes } = state;
@@ -32,13 +35,12 @@ function create() {
       el('ol', { class: 'marks' })));
 }
 
-function fill(row, lane, slot, { services, progress, slots }) {
-  const lost = services[`sequencer-${lane.chain}`]?.status === 'lost';
-  const isHeldUp = progress[`sequencer-${lane.chain}`]?.reasons.length > 0;
-  set(row, 'data-lost', lost || isHeldUp);
+function fill(row, lane, slot, state) {
+  const status = statusOf(state, `sequencer-${lane.chain}`);
+  set(row, 'data-lost', ['lost', 'held', 'unknown'].includes(status));
   const [name, statusText] = row.firstElementChild.children;
   text(name, lane.chain);
-  text(statusText, lost ? 'sequencer unreachable' : statusTextOf(lane, slot, Date.now() + slots.offset, isHeldUp));
+  text(statusText, UNSEEN[status] ?? statusTextOf(lane, slot, Date.now() + state.slots.offset, status === 'held'));
   const marks = slot ? lane.marks.filter((mark) => Date.parse(mark.at) >= Date.parse(slot.startedAt)) : [];
   keyed(row.querySelector('.marks'), marks, (mark) => mark.key, createMark, (mark, each) => position(mark, each, slot));
 }

@@ -2,21 +2,26 @@
 
 import { byId, el, keyed, set, text } from '../dom.js';
 import { brokenXts, troubles } from '../state/progress.js';
-import { summary } from '../state/services.js';
+import { statusOf, summary } from '../state/services.js';
 import { clockTime, plural, shortPeer } from '../text.js';
 
-const WORDS = { connecting: 'connecting', live: 'live', lost: 'unreachable, trying again' };
+const WORDS = {
+  connecting: 'connecting', live: 'live', held: 'held up', lost: 'unreachable, trying again', unknown: 'unknown',
+};
+const OFFLINE = 'The connection to the network is lost, so its state is unknown. This page keeps trying.';
 
-export function drawServices({ services, progress }) {
-  const found = troubles(progress);
-  const whole = summary(services, found);
+export function drawServices(state) {
+  const { services, progress, isOffline } = state;
+  const found = isOffline ? [OFFLINE] : troubles(progress);
+  const whole = isOffline ? { tone: 'bad', text: 'connection lost' } : summary(services, found);
   byId('troubles').hidden = found.length === 0;
   keyed(byId('troubles'), found.entries(), ([index]) => index, () => el('li'), (item, [, words]) => text(item, words));
   byId('broken').hidden = brokenXts(progress) === 0;
   text(byId('broken').firstElementChild, plural(brokenXts(progress), 'xT is broken', 'xTs are broken'));
   set(byId('connection'), 'data-tone', whole.tone);
   text(byId('connection-text'), whole.text);
-  keyed(byId('service-list'), Object.values(services), (each) => each.id, createService, fillService);
+  keyed(byId('service-list'), Object.values(services), (each) => each.id, createService,
+    (item, each) => fillService(item, { ...each, status: statusOf(state, each.id) }));
 }
 
 function createService(service) {

@@ -375,7 +375,9 @@ class ConsoleTest {
     assertThat(get("/api/v1/slots").text()).contains("slot-service does not respond");
     assertThat(get("/api/v1/network/readiness").text())
         .contains("\"slot-service\":false", "\"xt-queue-service\":true");
-    assertThat(get("/api/v1/openapi.json").text()).contains("/api/v1/events");
+    assertThat(get("/api/v1/openapi.json").text())
+        .contains(
+            "/api/v1/events", "is incomplete.** There was no response from block-store-service, ");
     assertThat(get("/actuator/health/readiness").status()).isEqualTo(200);
   }
 
@@ -560,6 +562,8 @@ class ConsoleTest {
     "console.sequencers[0].url, a/b, 'console.sequencers[].url'",
     "console.sequencers[0].explorer, javascript:alert(1), 'console.sequencers[].explorer'",
     "console.gateways[0].name, ' ', must match",
+    "console.reserves[0].chain, 5, reserves[0].address",
+    "console.reserves[0].address, 0x12, console.reserves[0].address",
     "console.demos, file:///etc, console.demos"
   })
   void refusesAWrongAddress(String setting, String value, String words) {

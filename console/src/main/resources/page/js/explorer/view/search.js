@@ -10,8 +10,9 @@ export async function search({ network, query }) {
   byId('search-text').value = typed;
   const term = termOf(typed);
   if (!term) {
-    return show(title('Search'), notice('Enter an address, a full hash, or the number of a block or a superblock. '
-      + 'A hash may be that of an xT, its binding, an on-chain order, a transaction, a block or a superblock.'));
+    return show(title('Search'), notice('Enter an address, a full hash, or the number of a block, a slot or a superblock. '
+      + 'A hash may be that of an xT, its binding, an on-chain order, a transaction, a block, a superblock '
+      + 'or its L1 transaction.'));
   }
   if (term.kind === 'address') return location.replace(pathOf('address', term.value));
   const { hits, failures, next } = await find(term, network, query.get('cursor'));

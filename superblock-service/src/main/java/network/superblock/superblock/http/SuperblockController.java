@@ -63,19 +63,25 @@ class SuperblockController {
   }
 
   @GetMapping("/{id}")
-  @Operation(summary = "A superblock by its number, its hash, or the latest")
+  @Operation(
+      summary = "A superblock by its number, its hash, its L1 transaction's hash, or the latest")
   Mono<SuperblockReport> superblock(@PathVariable String id) {
     return find(id).switchIfEmpty(Mono.error(() -> notFound(id))).flatMap(this::report);
   }
 
   @GetMapping
-  @Operation(summary = "List superblocks, newest first, including rolled-back ones")
+  @Operation(
+      summary = "List superblocks, newest first, including rolled-back ones",
+      description = "With slot, the list has only the superblock that was built for that slot.")
   Mono<Page<SuperblockSummary>> list(
+      @RequestParam(required = false) @Nullable Long slot,
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor) {
     var request = PageRequest.of(limit, cursor);
+    long end = request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE);
     return queries
-        .list(request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE), request.fetch())
+        .list(slot != null && slot < end ? slot + 1 : end, request.fetch())
+        .filter(item -> slot == null || item.slot().value() == slot)
         .collectList()
         .map(found -> request.page(found, item -> Cursor.of(item.slot().value())));
   }

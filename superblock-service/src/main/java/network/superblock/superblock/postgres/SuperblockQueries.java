@@ -67,7 +67,10 @@ public interface SuperblockQueries extends Repository<SuperblockQueries.Details,
       DETAILS + "WHERE number = :number ORDER BY" + SuperblockRow.VALID + "DESC, slot DESC LIMIT 1")
   Mono<Details> byNumber(SuperblockNumber number);
 
-  @Query(DETAILS + "WHERE hash = :hash ORDER BY (status = 'REFUSED'), slot DESC LIMIT 1")
+  /** Finds a superblock by its own hash, or by that of its L1 transaction. */
+  @Query(
+      DETAILS
+          + "WHERE hash = :hash OR l1_transaction = :hash ORDER BY (status = 'REFUSED'), slot DESC LIMIT 1")
   Mono<Details> byHash(Hash32 hash);
 
   @Query(DETAILS + "WHERE" + SuperblockRow.VALID + "ORDER BY number DESC LIMIT 1")

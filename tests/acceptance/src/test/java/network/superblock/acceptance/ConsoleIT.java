@@ -38,6 +38,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.testkit.RawHttp;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,6 +99,11 @@ class ConsoleIT {
     browser.awaitParts("#hits", "of rollup " + A, "of rollup " + B);
     look("search");
     search(hash);
+    browser.awaitParts("#superblock-xts", xt.xtId().toString());
+    var published = network.superblock(superblockOf(xt));
+    search(Long.toString(published.slot().value()));
+    browser.awaitParts("#hits", "Superblock #" + superblock + " of slot", xt.xtId().toString());
+    search(requireNonNull(published.l1()).transaction().toString());
     browser.awaitParts("#superblock-xts", xt.xtId().toString());
     follow(".sections a[href='/superblocks']");
     browser.awaitParts(".rows", "Final on L1");
@@ -382,6 +388,51 @@ class ConsoleIT {
     browser.awaitText("#announcer", "xt-queue-service is back");
     assertThat(browser.text("#log")).contains("xt-queue-service is unreachable", "is back");
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void anOfflineBrowserBlamesNoServiceAndThenFindsAnotherNetwork() {
+    open(1280, 900);
+    follow("#connection");
+    browser.awaitText("#connection-text", "all 9 services live");
+
+    setOffline(true);
+    browser.awaitText("#connection-text", "connection lost");
+    browser.awaitText("#slot-state-text", "Unknown");
+    assertThat(texts(".service-status, .lane-state")).containsOnly("unknown");
+    assertThat(browser.text("#troubles")).startsWith("The connection to the network is lost");
+    setOffline(false);
+    browser.awaitText("#connection-text", "all 9 services live");
+    assertThat(browser.text("#log")).doesNotContain("unreachable");
+
+    // After `devnet --clean`, the same address has a network of another name.
+    setOffline(true);
+    browser.awaitText("#connection-text", "connection lost");
+    browser
+        .driver()
+        .executeScript(
+            """
+            const real = fetch;
+            window.fetch = async (url, request) => url !== '/api/v1/network' ? real(url, request)
+              : Response.json({ ...await (await real(url)).json(), name: 'another' });
+            """);
+    setOffline(false);
+    browser.await().until(() -> Boolean.TRUE.equals(wasReloaded()));
+    browser.awaitText("#connection-text", "all 9 services live");
+  }
+
+  private @Nullable Object wasReloaded() {
+    return browser
+        .driver()
+        .executeScript("return performance.getEntriesByType('navigation')[0].type === 'reload'");
+  }
+
+  private void setOffline(boolean isOffline) {
+    var conditions =
+        Map.<String, Object>of(
+            "offline", isOffline, "latency", 0, "downloadThroughput", -1, "uploadThroughput", -1);
+    browser.driver().executeCdpCommand("Network.enable", Map.of());
+    browser.driver().executeCdpCommand("Network.emulateNetworkConditions", conditions);
   }
 
   @Test
