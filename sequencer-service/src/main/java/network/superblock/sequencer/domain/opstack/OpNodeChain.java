@@ -356,6 +356,9 @@ final class OpNodeChain {
       return;
     }
     while (followed.isTipDropped() && stepBack()) {}
+    if (maySend) {
+      owed.forgetUnneededBlocks();
+    }
     if (followed.isTipDropped()) {
       fetcher.fetchTip(followed.tip(), now);
     } else {

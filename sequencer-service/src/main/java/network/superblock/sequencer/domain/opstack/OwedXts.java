@@ -78,8 +78,16 @@ final class OwedXts {
 
   /** Records a reorged-out block. Call for the newest block first. */
   void drop(BlockRef block, List<XtId> xts) {
-    if (!xts.isEmpty() || !dropped.isEmpty() || !all().isEmpty()) {
-      dropped.addFirst(new Source(block, xts));
+    dropped.addFirst(new Source(block, xts));
+  }
+
+  /**
+   * Forgets the reorged-out blocks if no committed xT may depend on them. Call this only while no
+   * vote is pending, because a vote from before the reorg can still commit.
+   */
+  void forgetUnneededBlocks() {
+    if (!dropped.isEmpty() && all().isEmpty()) {
+      dropped.clear();
     }
   }
 
@@ -245,7 +253,6 @@ final class OwedXts {
       applyForeignBlock(block, held);
     }
     if (hasExpired || sources.isEmpty()) {
-      dropped.clear();
       failed.clear();
     }
     hasExpired = false;

@@ -136,6 +136,46 @@ class OpRewindTest {
   }
 
   @Test
+  void replaysTheBlocksBeforeAnXtThatCommitsAfterTheirRewind() {
+    voteAfterBlocksWithoutXtsAndRewind();
+    rollup.commit("d");
+
+    assertThat(makeBlocks(4)).containsExactly("new", "open", "d", "later");
+  }
+
+  @Test
+  void replaysThemAlsoIfOpNodeHasDerivedABlockMeanwhile() {
+    voteAfterBlocksWithoutXtsAndRewind();
+    node.makeBlockAlone("");
+    node.startJob();
+    rollup.commit("d");
+
+    assertThat(makeBlocks(3)).containsExactly("new open", "d", "later");
+  }
+
+  @Test
+  void replaysNothingBeforeALaterXtIfTheOpenVoteAborts() {
+    voteAfterBlocksWithoutXtsAndRewind();
+    rollup.abort("d");
+    assertThat(makeBlocks(2)).containsExactly("new open later", "");
+
+    node.commit("e");
+
+    assertThat(node.makeBlock()).isEqualTo("e");
+  }
+
+  /** Votes on "d", which may depend on the blocks 6 and 7, and then loses these blocks. */
+  private void voteAfterBlocksWithoutXtsAndRewind() {
+    node.makeBlock();
+    node.client.offer("open");
+    node.makeBlock();
+    rollup.acceptAll();
+    rollup.start("d");
+    node.rewindTo(5);
+    node.client.offer("later");
+  }
+
+  @Test
   void findsARewindThatCameWhileNoProcessRan() {
     rollup.startSlot();
     rollup.forgetOwnTopics();
