@@ -168,8 +168,6 @@
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
-                    <!-- The client speaks no HTTP/3, whose native libraries take 11 MB. -->
-                    <exclude>META-INF/native/*quiche*</exclude>
                   </excludes>
                 </filter>
               </filters>

@@ -1,13 +1,9 @@
 package network.superblock.client;
 
-import java.net.ConnectException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Set;
-import javax.net.ssl.SSLHandshakeException;
 import network.superblock.protocol.XtId;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.NestedRuntimeException;
 
 /**
  * Posts one signed xT or order, which is idempotent. Once a request may have had an effect, it is
@@ -86,10 +82,7 @@ final class Submission<T> {
         yield (status < 500 && status != 408) || WITHOUT_EFFECT.contains(refusal.problem().name());
       }
       case ApiException.Unreachable _ ->
-          failure.getCause() instanceof NestedRuntimeException cause
-              && (cause.contains(ConnectException.class)
-                  || cause.contains(UnknownHostException.class)
-                  || cause.contains(SSLHandshakeException.class));
+          failure.getCause() instanceof HttpConnections.NotSentException;
       case ApiException.BadResponse _ -> false;
     };
   }

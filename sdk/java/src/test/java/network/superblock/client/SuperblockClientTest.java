@@ -256,7 +256,7 @@ class SuperblockClientTest {
               new SuperblockClient(URI.create("http://network.invalid"))::network);
 
       try (var call = proxy.accept()) {
-        var expected = "CONNECT network.invalid:80";
+        var expected = "GET http://network.invalid/api/v1/network";
         assertThat(call.getInputStream().readNBytes(expected.length()))
             .asString(UTF_8)
             .isEqualTo(expected);
@@ -265,6 +265,65 @@ class SuperblockClientTest {
       System.clearProperty("http.proxyHost");
       System.clearProperty("http.proxyPort");
     }
+  }
+
+  @Test
+  void callsShareOneConnection() {
+    var ports = new CopyOnWriteArrayList<Integer>();
+    for (var response : List.of(accepted(XT), problem(409, "no", "No"), accepted(XT))) {
+      responses.add(exchange -> {
+        ports.add(exchange.getRemoteAddress().getPort());
+        response.handle(exchange);
+      });
+    }
+
+    client.submit(SIGNED);
+    assertThatThrownBy(() -> client.submit(SIGNED)).isInstanceOf(ApiException.Refused.class);
+    client.withApiKey("secret").submit(SIGNED);
+
+    assertThat(ports).hasSize(3).containsOnly(ports.getFirst());
+  }
+
+  @Test
+  void aConnectionThatTheServerHasClosedPutsNoSubmissionInDoubt() {
+    responses.add(accepted(XT));
+    client.submit(SIGNED);
+    server.stop(0);
+
+    assertThatThrownBy(() -> client.submit(SIGNED, Duration.ZERO))
+        .isInstanceOf(ApiException.Unreachable.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "99999999999"})
+  void oneCallSendsOneRequest(String retryAfter) {
+    responses.addAll(List.of(overloaded(retryAfter), LOST));
+
+    assertThatThrownBy(client.xts()::pause).isInstanceOf(ApiException.Refused.class);
+    assertThatThrownBy(client.xts()::pause).isInstanceOf(ApiException.Unreachable.class);
+    assertThat(requests).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1,", "\ndata:1,"})
+  void anEndlessEventIsCutOff(String repeated) throws InterruptedException {
+    streams.add(endless(200, EVENTS, "data:[", repeated));
+
+    assertThatThrownBy(() -> client.withMaxResponseBytes(1 << 16).waitFor(XT))
+        .isInstanceOf(ApiException.BadResponse.class);
+    hungUp.await();
+  }
+
+  @Test
+  void theSizeLimitAppliesToEachEventOfAStream() {
+    var events = event(1, QUEUED).repeat(1_000) + event(2, COMMITTED);
+    streams.add(begun(200, EVENTS, events.replace(", ", ",\ndata: ").replace("\n", "\r\n")));
+    responses.add(report(COMMITTED));
+    var told = new CopyOnWriteArrayList<EventReport>();
+
+    client.withMaxResponseBytes(1_000).waitFor(XT, COMMITTED, LONG, told::add);
+
+    assertThat(told).hasSize(1_001);
   }
 
   @Test
