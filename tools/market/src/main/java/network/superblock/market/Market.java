@@ -160,8 +160,7 @@ public final class Market implements AutoCloseable {
     // token transfers. This xT moves only ether.
     sendAsFunder(
         exchange.a(),
-        new UnsignedCall(
-            funder, exchange.bridge(), RoutedPool.STOCK.toString(), input, null, null, null),
+        UnsignedCall.of(funder, exchange.bridge(), input).withValue(new Wei(RoutedPool.STOCK)),
         UnaryOperator.identity());
     var onB = fundersBatch(exchange.b());
     var deployed = deployment.apply(onB);

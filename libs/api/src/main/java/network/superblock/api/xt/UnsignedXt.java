@@ -90,6 +90,12 @@ public record UnsignedXt(
       return new UnsignedCall(from, to, null, data, null, null, null);
     }
 
+    /** Returns the same call with this amount of ether. */
+    public UnsignedCall withValue(Wei ether) {
+      return new UnsignedCall(
+          from, to, ether.amount().toString(), data, gas, nonce, maxPriorityFeePerGas);
+    }
+
     /** Returns the ether that the call sends, or zero if {@link #value} is absent. */
     public Wei wei() {
       return amount(value);
