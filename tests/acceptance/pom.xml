@@ -97,6 +97,12 @@
       <!-- A test that counts late blocks has the machine to itself. The others mostly wait, so two run at a time. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- A test that runs Maven needs the mirrors of this build. -->
+            <superblock.test.maven-settings>${session.request.userSettingsFile.path}</superblock.test.maven-settings>
+          </systemPropertyVariables>
+        </configuration>
         <executions>
           <execution>
             <id>default</id>

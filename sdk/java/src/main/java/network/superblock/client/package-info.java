@@ -1,5 +1,5 @@
 /**
  * The Java SDK. Begin with {@link network.superblock.client.SuperblockClient}, and see
- * docs/apps/submit.md.
+ * docs/apps/java.md.
  */
 package network.superblock.client;

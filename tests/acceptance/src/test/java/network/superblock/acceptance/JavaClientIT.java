@@ -11,8 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Method;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,12 +34,15 @@ import network.superblock.client.SlotApi;
 import network.superblock.client.SuperblockApi;
 import network.superblock.client.SuperblockClient;
 import network.superblock.client.XtApi;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.ethereum.Address;
 import network.superblock.testkit.ProblemAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.aop.MethodBeforeAdvice;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.web.service.annotation.GetExchange;
@@ -81,6 +86,36 @@ class JavaClientIT {
             .flatMap(api -> Stream.of(api.getReturnType().getMethods()))
             .filter(call -> call.isAnnotationPresent(GetExchange.class));
     assertThat(reads).as("a new call needs a line in this test").isNotEmpty().isSubsetOf(called);
+  }
+
+  @Test
+  void theHandbooksProgramBridgesEtherWithFewLibraries(@TempDir Path folder) throws Exception {
+    var page = "docs/apps/java.md";
+    var project = new MavenProject(folder);
+    project.write("pom.xml", Handbook.blocks(page, "xml").getFirst());
+    project.write("src/main/java/BridgeEther.java", Handbook.blocks(page, "java").getFirst());
+    var mailbox = RollupView.CONTRACTS.mailbox();
+    var contracts = AppContracts.newest(mailbox);
+    var wrapper = contracts.wrapperOf(A, Address.ZERO);
+    var far = client.rollup(B);
+    var balance = TokenContract.balanceOf(USER.address());
+    var before = far.codeAt(wrapper).isEmpty() ? BigInteger.ZERO : far.read(wrapper, balance);
+
+    var printed =
+        project.run(
+            Handbook.blocks(page, "sh").getFirst(),
+            Map.of(
+                "SUPERBLOCK_URL", client.url(),
+                "MAILBOX", mailbox,
+                "BRIDGE", contracts.bridge(),
+                "KEY", USER.privateKey()));
+
+    var after = before.add(BigInteger.TEN.pow(15));
+    assertThat(far.read(wrapper, balance)).isEqualTo(after);
+    assertThat(printed).contains("You have " + after + " wei");
+    assertThat(project.libraries())
+        .noneMatch(jar -> jar.matches(".*(netty|webflux|spring-context|rxjava).*"))
+        .hasSizeLessThanOrEqualTo(40);
   }
 
   private XtReport readsTheQueue(XtApi xts) {

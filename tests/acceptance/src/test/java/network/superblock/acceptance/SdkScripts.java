@@ -41,11 +41,16 @@ public final class SdkScripts {
   }
 
   private void run(ProcessBuilder command) throws IOException, InterruptedException {
-    var log = folder.resolve("script.log");
+    run(command, folder.resolve("script.log"));
+  }
+
+  /** Runs a command, which must succeed, and returns the output that it has written to a log. */
+  static String run(ProcessBuilder command, Path log) throws IOException, InterruptedException {
     var process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
       var exit = process.waitFor();
       assertThat(exit).as("%s", Files.readString(log)).isZero();
+      return Files.readString(log);
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
