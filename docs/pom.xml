@@ -13,7 +13,7 @@
   <artifactId>docs</artifactId>
   <packaging>pom</packaging>
   <name>Superblock :: docs</name>
-  <description>Checks the handbook's links and generated pages, and builds its site.</description>
+  <description>Checks the handbook's links and generated pages, and builds and tests its site.</description>
 
   <build>
     <plugins>
@@ -54,6 +54,18 @@
             <configuration>
               <executable>npm</executable>
               <commandlineArgs>run --silent build</commandlineArgs>
+              <skip>${skip.scripts}</skip>
+            </configuration>
+          </execution>
+          <execution>
+            <id>docs-layout</id>
+            <phase>${acceptance.phase}</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>npm</executable>
+              <commandlineArgs>test --silent</commandlineArgs>
               <skip>${skip.scripts}</skip>
             </configuration>
           </execution>

@@ -27,6 +27,21 @@ function rewriteLinks({ tokens, env }) {
   }
 }
 
+/** Gives each table cell its column's heading, which tables.css shows on a narrow page. */
+function labelCells({ tokens }) {
+  let headings;
+  let column;
+  for (const [i, token] of tokens.entries()) {
+    if (token.type === 'table_open') headings = [];
+    if (token.type === 'tr_open') column = 0;
+    if (token.type === 'th_open') headings.push(tokens[i + 1].children.map(({ content }) => content).join(''));
+    if (token.type === 'td_open') token.attrSet('data-heading', headings[column++]);
+  }
+}
+
+/** Lets a line break within a long name, so that the name does not push a table's last column out of the page. */
+const breakable = (html) => (html.length > 16 ? html.replace(/[._/,]|[a-z](?=[A-Z])|[^\W_]{24}/g, '$&<wbr>') : html);
+
 /** A folder's copy is the list of its files. */
 function copySource(file, outDir) {
   const [from, to] = [root + file, outDir + copyOf(file)];
@@ -63,7 +78,8 @@ export default defineConfig({
       const { rules } = md.renderer;
       const { fence } = rules;
       md.core.ruler.push('links', rewriteLinks);
-      rules.code_inline = (tokens, i) => `<code v-pre>${md.utils.escapeHtml(tokens[i].content)}</code>`;
+      md.core.ruler.push('tables', labelCells);
+      rules.code_inline = (tokens, i) => `<code v-pre>${breakable(md.utils.escapeHtml(tokens[i].content))}</code>`;
       rules.fence = (tokens, i, ...rest) => (tokens[i].info === 'mermaid'
         ? `<Diagram source="${encodeURIComponent(tokens[i].content)}" />`
         : fence(tokens, i, ...rest));
