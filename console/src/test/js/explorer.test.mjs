@@ -303,6 +303,12 @@ test('a swap through reserves is told step by step, and ends in native ETH', asy
   assert.doesNotMatch((await swap({ ...ROUTED, calls: ROUTED.calls.slice(0, 96) })).join(), /reserve|swapExact/);
 });
 
+test('the exchange of a route’s change is not told if there was none', async () => {
+  const calls = listed(RESERVE_IN, EXCHANGE) + listed(POOL, '18cbafe5') + listed(RESERVE_IN, EXCHANGE) + listed(RESERVE_OUT, EXCHANGE);
+  const during = ROUTED.during.toSpliced(2, 0, exchanged(RESERVE_IN, SILVER, 0, 0));
+  assert.deepEqual(await swap({ ...ROUTED, calls, during }), await swap(ROUTED));
+});
+
 test('ether’s wrapper is never called ETH, and a reserve’s ether is its own claim', async () => {
   const wrapped = { input: ['01', ETHER, word(MILLI)], output: ['01', ETHER], brought: [MILLI, MILLI] };
   assert.doesNotMatch([...await swap(wrapped), headline(wrapped)].join(), /(?<!native )ETH(?!\.2)/);

@@ -180,6 +180,7 @@ function ofCalls({ calls = [], source: chain }) {
   return calls.flatMap(({ receiver, selector, exchange }) => {
     if (!exchange) return calls.length > 1 ? [say`The account called ${{ selector }} on ${at(receiver)}.`] : [];
     const { reserve, to, taken, paid, tokens: [paidToken, takenToken] = [] } = exchange;
+    if (taken === 0n && paid === 0n && calls.length > 1) return [];
     if (!paidToken) return [say`The reserve ${at(reserve)} made an exchange.`];
     const payment = { amount: paid, token: paidToken };
     return [calls.length > 1
