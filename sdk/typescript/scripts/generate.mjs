@@ -3,6 +3,7 @@
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import openapiTypes, { astToString } from 'openapi-typescript';
+import solc from 'solc';
 import ts from 'typescript';
 import { encodeDeployData, getCreate2Address, getCreateAddress, keccak256, toHex, zeroHash } from 'viem';
 import { privateKeyToAddress } from 'viem/accounts';
@@ -46,6 +47,17 @@ address constant DEVNET_BRIDGE = ${devnetBridge};
 address constant DEVNET_BRIDGE_V1 = ${devnetBridgeV1};
 `);
 
+const { errors, contracts: stubs } = JSON.parse(solc.compile(JSON.stringify({
+  language: 'Solidity',
+  sources: { Simulation: { content: readFileSync('scripts/Simulation.sol', 'utf8') } },
+  settings: { optimizer: { enabled: true }, outputSelection: { '*': { '*': ['abi', 'evm.deployedBytecode.object'] } } },
+})));
+if (errors) throw new Error(errors.map((error) => error.formattedMessage).join('\n'));
+const stub = (name) => {
+  const { abi, evm } = stubs.Simulation[name];
+  return { abi, code: `0x${evm.deployedBytecode.object}` };
+};
+
 const constants = {
   deployer: DEPLOYER,
   devnetMailbox,
@@ -60,6 +72,8 @@ const constants = {
   reserveAbi: reserveV2.abi,
   crosschainTokenAbi: tokenV2.abi,
   bridgeV2CodeHash,
+  bridgeProxyStub: stub('BridgeProxyStub'),
+  mailboxStub: stub('MailboxStub'),
 };
 const initCode = {
   router: router.bytecode, adapter: adapter.bytecode, orders: orders.bytecode, bridge: bridge.bytecode,

@@ -39,7 +39,8 @@ export async function accountVersion(
   for (const contracts of allVersions(network).slice(0, -1)) {
     if (!await hasCode(network, chainId, accountOf(contracts, home, owner))) continue;
     if (!withdrawn) return contracts;
-    const holds = (it: Contracts) => holdsAny(network, chainId, accountOf(it, home, owner), withdrawn(it));
+    const holds = async (it: Contracts) =>
+      await balanceOf(network, chainId, accountOf(it, home, owner), withdrawn(it)) > 0n;
     if (await holds(contracts) || !await holds(newest)) return contracts;
   }
   return undefined;
@@ -57,9 +58,10 @@ async function peersOf(network: Network, home: number): Promise<number[]> {
   return rollups.filter(({ chainId, active }) => active && chainId !== home).map(({ chainId }) => chainId);
 }
 
-async function holdsAny(network: Network, chainId: number, account: Address, token: Address): Promise<boolean> {
+/** Returns an account's balance of a token or of ether, which is zero if the token is not deployed. */
+export async function balanceOf(network: Network, chainId: number, account: Address, token: Address): Promise<bigint> {
   const rollup = rollupClient(network, chainId);
-  return !!await (token === zeroAddress
-    ? rollup.getBalance({ address: account })
-    : rollup.readContract({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [account] }).catch(absent));
+  if (token === zeroAddress) return rollup.getBalance({ address: account });
+  const call = { address: token, abi: erc20Abi, functionName: 'balanceOf', args: [account] } as const;
+  return await rollup.readContract(call).catch(absent) ?? 0n;
 }

@@ -9,8 +9,9 @@ import { type MigrateParameters, migrateWrapper } from './migrate.js';
 import { type Network, versionOf } from './network.js';
 import { type OpenOrder, type RefundOptions, buildOpenOrder } from './open.js';
 import { type SentOrder, type SignedOrder, sendOrder, signOrder, waitForOrder } from './order.js';
+import { getPendingOrders } from './pending.js';
 import { type OrderQuote, quoteOrder } from './quote.js';
-import { type Route, type RouteParameters, buildRoute } from './route.js';
+import { type Route, type RouteParameters, type RouteQuote, buildRoute, quoteRoute } from './route.js';
 import type { OrderParameters } from './terms.js';
 import { throwPrintable } from './text.js';
 import {
@@ -125,18 +126,33 @@ export type SuperblockActions = {
 
   /**
    * Builds a call of the bridge that takes tokens to another rollup, makes a list of calls there, and brings the
-   * proceeds home. Nothing is signed or simulated.
+   * proceeds home. It adds the reserves that `deliver` and `proceedsToken` need, or throws `NoReserveError`. Nothing is
+   * signed.
    *
    * @returns the route, to show to the user, and to quote and send as an order or as an xT.
    * @example
    * const route = await client.buildRoute({
    *   chainId: 88888,
    *   spend: { token, amount },
-   *   calls: (arrived) => [{ reserve: reserveIn, token: arrived.token }],
+   *   deliver: { token, receiver: recipient },
    * });
    * const { fee } = await client.quoteOrder(route.order());
    */
   buildRoute(parameters: RouteParameters): Promise<Route>;
+
+  /**
+   * Simulates a route on its destination, and throws `XtFailedError` if a call fails there. The client needs no
+   * account, and the sender needs no funds. The result leaves out gas and the relayer's fee.
+   *
+   * @returns what the route would spend, bring home and leave in the remote account now.
+   * @example
+   * const { spent, leftBehind } = await client.quoteRoute({
+   *   chainId: 88888,
+   *   spend: { token },
+   *   deliver: { token, amount },
+   * });
+   */
+  quoteRoute(parameters: RouteParameters): Promise<RouteQuote>;
 
   /**
    * Exchanges an older bridge's wrapper for the newest bridge's. One xT sends it home and bridges it again. The client
@@ -218,6 +234,16 @@ export type SuperblockActions = {
   waitForOrder(parameters: { signed: SignedOrder; xtId?: Hash; abi?: Abi } & WaitOptions): Promise<CommittedOrder>;
 
   /**
+   * Lists the signed orders of the client's account whose outcome no `waitForOrder` has reported, also from before a
+   * reload. It needs a `storage` in the network, and makes no request.
+   *
+   * @returns the orders, the oldest first.
+   * @example
+   * for (const signed of client.getPendingOrders()) await client.waitForOrder({ signed });
+   */
+  getPendingOrders(): SignedOrder[];
+
+  /**
    * Builds the ordinary calls with which any wallet opens an order on chain and puts its input in escrow. It checks the
    * order and the relayer's fees as `signOrder` does. Nothing is signed or sent.
    *
@@ -269,12 +295,14 @@ export function superblockActions(network: Network) {
     watchXt: (parameters) => watchXt(network, parameters),
     getRemoteAccount: (parameters) => getRemoteAccount(client, network, parameters).catch(throwPrintable),
     buildRoute: (parameters) => buildRoute(client, network, parameters).catch(throwPrintable),
+    quoteRoute: (parameters) => quoteRoute(client, network, parameters).catch(throwPrintable),
     migrateWrapper: (parameters) => migrateWrapper(client, network, parameters).catch(throwPrintable),
     quoteOrder: (parameters) =>
       quoteOrder(client, network, parameters as OrderParameters).catch(throwPrintable) as Promise<never>,
     signOrder: (parameters) => signOrder(client, network, parameters as OrderParameters).catch(throwPrintable),
     sendOrder: (parameters) => sendOrder(client, network, parameters as OrderParameters).catch(throwPrintable),
     waitForOrder: (parameters) => waitForOrder(network, parameters).catch(throwPrintable),
+    getPendingOrders: () => getPendingOrders(client, network),
     buildOpenOrder: (parameters) =>
       buildOpenOrder(client, network, parameters as OrderParameters).catch(throwPrintable),
     waitForOpenOrder: (parameters) => waitForOpenOrder(client, network, parameters).catch(throwPrintable),

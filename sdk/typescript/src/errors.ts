@@ -133,6 +133,17 @@ export class VersionError extends BaseError {
   }
 }
 
+/** No reserve can make an exchange that a route needs. Nothing was signed. */
+export class NoReserveError extends BaseError {
+  /** What the best reserve would have to pay, and what it has; absent unless liquidity is the problem. */
+  readonly liquidity?: { needed: bigint; stock: bigint };
+
+  constructor(words: string, liquidity?: NoReserveError['liquidity']) {
+    super(words, documented('NoReserveError'));
+    this.liquidity = liquidity;
+  }
+}
+
 /** A parameter is missing, unknown or malformed. Nothing was signed or sent. */
 export class InvalidInputError extends BaseError {
   /** The parameter's path, such as `calls[0].to`. */

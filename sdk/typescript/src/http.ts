@@ -34,6 +34,7 @@ type Operations = { [path in Posted]: paths[`/api/v1/${path}`]['post'] } & {
   [path: `xts?wait=${string}`]: paths['/api/v1/xts']['post'];
   'xts/prepare?simulate=true': paths['/api/v1/xts/prepare']['post'];
   relayer: paths['/api/v1/relayer']['get'];
+  reserves: paths['/api/v1/reserves']['get'];
   rollups: paths['/api/v1/rollups']['get'];
   [path: `orders/${Hash}`]: paths['/api/v1/orders/{orderId}']['get'];
   [path: `xts?hash=${Hash}`]: paths['/api/v1/xts']['get'];

@@ -1,9 +1,10 @@
 export { type SuperblockActions, superblockActions } from './actions.js';
+export { type AmountRules, type ParsedAmount, parseAmount } from './amount.js';
 export { type Binding, type XtTransaction, bindingHash } from './binding.js';
 export {
-  BadResponseError, InvalidInputError, NonceUsedError, OrderNotOpenedError, OrderRefundedError, type Reason,
-  RequestFailedError, type Revert, UnsafeAloneError, VersionError, WaitTimeoutError, WalletError, XtBrokenError,
-  XtFailedError,
+  BadResponseError, InvalidInputError, NoReserveError, NonceUsedError, OrderNotOpenedError, OrderRefundedError,
+  type Reason, RequestFailedError, type Revert, UnsafeAloneError, VersionError, WaitTimeoutError, WalletError,
+  XtBrokenError, XtFailedError,
 } from './errors.js';
 export type { OpenOrderReference } from './escrow.js';
 export type { CommittedOrder } from './executed.js';
@@ -22,7 +23,9 @@ export {
 export type { OpenOrder, RefundOptions } from './open.js';
 export type { Schemas, paths as Paths } from './openapi.js';
 export type { SentOrder, SignedOrder } from './order.js';
+export type { OrderStorage } from './pending.js';
 export type { OrderQuote } from './quote.js';
-export type { Route, RouteCall, RouteContext, RouteParameters, RouteStep } from './route.js';
+export type { Route, RouteCall, RouteContext, RouteParameters, RouteQuote } from './route.js';
+export type { RouteStep } from './steps.js';
 export type { OrderParameters } from './terms.js';
 export type { CallOptions, PrepareXtParameters, PreparedXt, QuoteOptions, SignedXt, XtQuote } from './xt.js';

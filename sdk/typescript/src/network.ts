@@ -4,6 +4,7 @@ import {
 } from 'viem';
 import { bridgeV2CodeHash, deployer, devnetMailbox, etherReserve, gold, initCode } from './generated.js';
 import * as check from './input.js';
+import type { OrderStorage } from './pending.js';
 
 /** A version of Orders and the bridge. Each has its own wrappers, remote accounts and reserves. */
 export type Version = 1 | 2;
@@ -26,6 +27,8 @@ export type Network = {
    * in an older one.
    */
   version?: Version;
+  /** Where to keep signed orders until they end, such as `localStorage`. See `getPendingOrders`. */
+  storage?: OrderStorage;
 };
 
 /** The network that `./superblock devnet` starts. */

@@ -2,7 +2,7 @@
 import { type Abi, type Address, type Client, type Hash, type Hex, hashTypedData } from 'viem';
 import { signTypedData } from 'viem/actions';
 import { allowAccountAccess, allowPermit2 } from './approval.js';
-import { NonceUsedError, RequestFailedError, WalletError, XtFailedError } from './errors.js';
+import { NonceUsedError, RequestFailedError, WalletError, XtBrokenError, XtFailedError } from './errors.js';
 import { type CommittedOrder, returnedBy } from './executed.js';
 import { type WaitOptions, checkWaitOptions, waitForXt } from './follow.js';
 import { BackOff, type TimeoutOptions, limited, relayerOf } from './http.js';
@@ -10,6 +10,7 @@ import * as check from './input.js';
 import { type Network, getAddresses, rollupClient, timeOf } from './network.js';
 import { isNonceUsed, releaseNonce, reserveNonce, withNextNonce } from './nonce.js';
 import type { Schemas } from './openapi.js';
+import { record, restoreRefused } from './pending.js';
 import type { Approval } from './permit.js';
 import { explained, feeWithin, quoteFor } from './quote.js';
 import { requireReceivers } from './receiver.js';
@@ -114,6 +115,7 @@ async function sign(
 
   const order = orderOf(terms, relayer, fee);
   const witness = { user, ...order, receiveChainId: BigInt(order.receiveChainId) };
+  restoreRefused(network, { chainId, user });
   return withNextNonce(network, { chainId, user }, began, async (nonce) => {
     const permit = { permitted: { token, amount }, nonce, deadline: deadline() };
     const typedData = {
@@ -158,14 +160,18 @@ async function relay(
   isInDoubt = false,
 ): Promise<Hash> {
   reserveNonce(network, signed);
+  record(network, signed, 'sent');
   try {
     return await submit(relayerOf(network), 'orders', signed, options, isInDoubt);
   } catch (error) {
     if (!(error instanceof RequestFailedError)) throw error;
     const refusal = explained(error, abi);
     const saysUsed = refusal instanceof XtFailedError && refusal.revert?.errorName === 'InvalidNonce';
-    if (saysUsed || await isNonceUsed(network, signed).catch(() => false)) throw new NonceUsedError();
-    if (error.problem !== 'nonce-taken') releaseNonce(network, signed);
+    const isUsed = saysUsed || await isNonceUsed(network, signed).catch(() => false);
+    const canRun = !isUsed && error.problem !== 'nonce-taken';
+    record(network, signed, canRun ? 'refused' : 'ended');
+    if (isUsed) throw new NonceUsedError();
+    if (canRun) releaseNonce(network, signed);
     throw refusal;
   }
 }
@@ -187,8 +193,11 @@ export async function waitForOrder(
     for (xtId ??= await post(); ; xtId = await post()) {
       try {
         const xt = await waitForXt(network, { xtId, until, abi, signal });
-        return { ...xt, returned: await returnedBy(network, execution, xt, signal) };
+        const returned = await returnedBy(network, execution, xt, signal);
+        record(network, signed, 'ended');
+        return { ...xt, returned };
       } catch (error) {
+        if (error instanceof XtBrokenError) record(network, signed, 'ended');
         // The relayer goes on with an order whose xT has failed, or has not reached the queue yet.
         const isUnknown = error instanceof RequestFailedError && error.problem === 'not-found';
         if (!(error instanceof XtFailedError) && !isUnknown) throw error;

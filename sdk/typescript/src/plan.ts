@@ -2,16 +2,17 @@
 import { type Address, BaseError } from 'viem';
 import { type Owner, accountVersion } from './account.js';
 import type { Network } from './network.js';
+import type { Pair } from './reserves.js';
 import type { RouteCall } from './route.js';
 import {
   type Contracts, type Wrapper, contractsOf, deployedOn, otherVersion, requireDeployed, wrapperAt, wrapperIn, wrapperOf,
 } from './versions.js';
 
 /** A token's addresses at its home, on the route's own rollup, and on the destination. */
-type RouteToken = { home: number; atHome: Address; here: Address; there: Address };
+export type RouteToken = { home: number; atHome: Address; here: Address; there: Address };
 
 /** A route in one version. */
-type Plan = {
+export type Plan = {
   contracts: Contracts;
   /** Describes the token that the route spends, if it is a wrapper. */
   spent?: Wrapper;
@@ -19,28 +20,38 @@ type Plan = {
   output?: RouteToken;
   account: Address;
   given: readonly RouteCall[];
+  /** The exchanges that the route needs before and after its calls. */
+  entry?: Pair;
+  exit?: Pair;
+  /** The app's own reserves for those exchanges. */
+  reserves?: readonly Address[];
 };
 
 /**
  * Plans a route in the pinned version. Without a pin it takes the version of the wrappers and reserves that the route
  * names, else that of the sender's remote account, and else the newest that both rollups have.
+ *
+ * @param hasReserves tells whether a plan's exchanges are possible. If not, an older remote account does not count.
  */
 export async function choosePlan(
   network: Network,
   sender: Owner,
   chainId: number,
   planIn: (contracts: Contracts) => Plan,
+  hasReserves: (plan: Plan) => Promise<boolean>,
 ): Promise<Plan> {
   const first = planIn(contractsOf(network));
-  const { output, given } = first;
+  const { output, given, exit } = first;
   const withdrawn = output && given.length === 0
-    ? (contracts: Contracts) => tokenBetween(sender.home, chainId, { ...output, contracts }).there
+    ? (contracts: Contracts) => exit?.from ?? tokenBetween(sender.home, chainId, { ...output, contracts }).there
     : undefined;
-  const chosen = await namedVersion(network, sender.home, chainId, first)
-    ?? await accountVersion(network, sender, chainId, withdrawn);
+  const named = await namedVersion(network, sender.home, chainId, first);
+  const used = named ? undefined : await accountVersion(network, sender, chainId, withdrawn);
+  const older = used && planIn(used);
+  const chosen = older && await hasReserves(older) ? used : named;
   const chainIds = [sender.home, chainId];
   const contracts = await (chosen ? requireDeployed(network, chainIds, chosen) : deployedOn(network, chainIds));
-  return contracts.version === first.contracts.version ? first : planIn(contracts);
+  return [first, older].find((plan) => plan?.contracts.version === contracts.version) ?? planIn(contracts);
 }
 
 /** Finds a token's addresses on a route from `own` to `chainId`. */
@@ -64,9 +75,12 @@ async function namedVersion(network: Network, own: number, chainId: number, plan
 }
 
 /** Looks up the wrappers of the own rollup's tokens that the calls name on the destination, also by a reserve. */
-async function namedByCalls(network: Network, own: number, chainId: number, { given, input }: Plan) {
-  const reserves = new Set(given.flatMap((call) => ('reserve' in call ? [call.reserve] : [])));
-  const tokens = new Set(given.flatMap(({ token }) => (token && token !== input.there ? [token] : [])));
+async function namedByCalls(network: Network, own: number, chainId: number, plan: Plan) {
+  const { given, input, entry, exit } = plan;
+  const ofCalls = given.flatMap((call) => ('reserve' in call ? [call.reserve] : []));
+  const reserves = new Set([...ofCalls, ...plan.reserves ?? []]);
+  const offered = [...given.map(({ token }) => token), entry?.to, exit?.from];
+  const tokens = new Set(offered.flatMap((token) => (token && token !== input.there ? [token] : [])));
   const wrappers = await Promise.all([
     ...[...reserves].map((reserve) => wrapperIn(network, chainId, reserve)),
     ...[...tokens].map((token) => wrapperAt(network, chainId, token)),

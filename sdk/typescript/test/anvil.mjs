@@ -6,12 +6,12 @@ import { createInterface } from 'node:readline';
 import { after } from 'node:test';
 import solc from 'solc';
 import {
-  concat, createTestClient, encodeFunctionData, http, keccak256, pad, parseEther, publicActions, walletActions,
-  zeroHash,
+  concat, createTestClient, encodeFunctionData, http, keccak256, pad, parseEther, publicActions, stringToHex,
+  walletActions, zeroHash,
 } from 'viem';
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts';
 import { deployer } from '../dist/generated.js';
-import { devnet, getAddresses, ordersAbi } from '../dist/index.js';
+import { bridgeAbi, devnet, getAddresses, ordersAbi, routerAbi } from '../dist/index.js';
 import { A, B, addresses } from './network.mjs';
 
 const FOUNDRY = '../../contracts/node_modules/@foundry-rs';
@@ -38,7 +38,7 @@ const { Models: models } = JSON.parse(solc.compile(JSON.stringify({
   sources: { Models: { content: readFileSync('test/Models.sol', 'utf8') } },
   settings: { outputSelection: { '*': { '*': ['abi', 'evm.deployedBytecode.object'] } } },
 }))).contracts;
-export const abi = [...models.Erc2612.abi, ...models.Dai.abi, ...models.Wallet.abi, ...ordersAbi];
+export const abi = [...models.Erc2612.abi, ...models.Dai.abi, ...models.Wallet.abi, ...models.Shop.abi, ...ordersAbi];
 export const install = (model, address, rollup = a) =>
   rollup.setCode({ address, bytecode: `0x${models[model].evm.deployedBytecode.object}` });
 
@@ -50,7 +50,7 @@ export async function send(transaction, rollup = a) {
 export const write = (to, functionName, ...args) => send({ to, data: encodeFunctionData({ abi, functionName, args }) });
 
 const codeOf = (name) => JSON.parse(readFileSync(`${RESOURCES}/contracts/${name}.json`, 'utf8')).bytecode;
-const create = (rollup, name, ...args) =>
+export const create = (rollup, name, ...args) =>
   send({ to: deployer, data: concat([zeroHash, codeOf(name), ...args.map((it) => pad(it))]) }, rollup);
 
 /** Deploys one version of Orders and the bridge from the artifacts, as anybody can. */
@@ -63,6 +63,19 @@ export async function deployVersion(version, rollup) {
   const bridge = codeOf('TokenBridgeV2');
   await create(rollup, 'OrdersV2', router, adapter, v1.orders, v1.bridge, keccak256(bridge));
   return send({ to: orders, data: encodeFunctionData({ abi, functionName: 'deployBridge', args: [bridge] }) }, rollup);
+}
+
+/** Deploys a wrapper, as the bridge of the token's home does. */
+export async function wrapperOn(rollup, { bridge }, home, token) {
+  const proxy = await rollup.readContract({
+    address: addresses.router, abi: routerAbi, functionName: 'proxyOf', args: [home, bridge],
+  });
+  await rollup.setBalance({ address: proxy, value: parseEther('1') });
+  const name = stringToHex('GOLD', { size: 32 });
+  const args = [home, token, name, name, 18];
+  const data = encodeFunctionData({ abi: bridgeAbi, functionName: 'createWrapper', args });
+  await send({ account: proxy, to: bridge, data }, rollup);
+  return rollup.readContract({ address: bridge, abi: bridgeAbi, functionName: 'wrapperOf', args: [home, token] });
 }
 
 for (const rollup of [a, b]) {

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import {
   decodeFunctionData, encodeAbiParameters, encodeEventTopics, encodeFunctionData, encodeFunctionResult, erc20Abi,
 } from 'viem';
-import { ordersAbi } from '../dist/index.js';
+import { ordersAbi, superblockActions } from '../dist/index.js';
 import {
   A, B, abi, account, addresses, app, id, inSequence, overloaded, problem, seatTaken, start, stream,
 } from './network.mjs';
@@ -51,12 +51,12 @@ const included = (logs, logsCut = false) => () => (
   { status: 'INCLUDED', results: [{ chainId: A, transactions: [{ hash: id(9), logs, logsCut }] }] }
 );
 
-async function relaying(t, functions, more) {
+async function relaying(t, functions, more, settings) {
   const routes = {
     relayer: () => terms, 'orders/quote': () => quote,
     [`/rpc/${A}`]: rollup(functions), [`/rpc/${B}`]: rollup({}), orders: () => ({ xtId: id(1) }), ...more,
   };
-  return { routes, ...await start(t, routes, { apiKey: 'secret' }) };
+  return { routes, ...await start(t, routes, { apiKey: 'secret', ...settings }) };
 }
 
 test('an order needs one signature, names Orders as the spender, and pays the fee on top', async (t) => {
@@ -247,6 +247,43 @@ test("the relayer's word that a nonce is used counts while the rollup cannot con
   const reason = { chains: [A], revertData: '0x756688fe' };
   const { client } = await relaying(t, allowed, { orders: () => problem(422, 'would-fail', { reason }) });
   await assert.rejects(client.sendOrder(parameters), { name: 'NonceUsedError' });
+});
+
+function newStorage(items = new Map()) {
+  return { items, getItem: (key) => items.get(key) ?? null, setItem: (key, value) => items.set(key, value) };
+}
+
+test('a stored order stays pending until a wait reports its outcome, and only for its user', async (t) => {
+  const { client, routes, network } = await relaying(t, allowed, {}, { storage: newStorage() });
+  const { signed: { approval, quote, ...sent } } = await client.sendOrder(parameters);
+  await assert.rejects(client.waitForOrder({ signed: sent, timeout: 50 }), { name: 'WaitTimeoutError' });
+
+  assert.deepEqual(client.getPendingOrders(), [sent]);
+  assert.deepEqual(superblockActions(network)({ ...client, account: { address: app } }).getPendingOrders(), []);
+  routes[`xts/${id(1)}`] = included([executed(sent.permit.nonce)]);
+  assert.equal((await client.waitForOrder({ signed: client.getPendingOrders()[0] })).returned, '0xcafe');
+  assert.deepEqual(client.getPendingOrders(), []);
+});
+
+test('after a reload, a refused order is not resumed, and the next order takes its nonce', async (t) => {
+  const storage = newStorage();
+  const before = await relaying(t, allowed, { orders: () => wouldFail }, { storage });
+  const { signed } = await before.client.sendOrder(parameters).catch((error) => error);
+
+  // The SDK's memory is kept by URL, so another server with the same stored orders stands for a reload.
+  const [stored] = storage.items.values();
+  const { client } = await relaying(t, { allowance: 210n }, {}, { storage: { ...newStorage(), getItem: () => stored } });
+  assert.deepEqual(client.getPendingOrders(), []);
+  const next = await Promise.all([client.signOrder(parameters), client.signOrder(parameters)]);
+  assert.equal(next.filter(({ permit }) => permit.nonce === signed.permit.nonce).length, 1);
+});
+
+test('a storage that is damaged or full fails no order', async (t) => {
+  for (const stored of ['{', '7', '[{"signed":{"permit":{}}}]']) {
+    const storage = { getItem: () => stored, setItem: () => assert.fail('The quota is exceeded.') };
+    const { client } = await relaying(t, allowed, {}, { storage });
+    assert.deepEqual([(await client.sendOrder(parameters)).xtId, client.getPendingOrders()], [id(1), []]);
+  }
 });
 
 /** Plays a rollup on which only the user has no code. */

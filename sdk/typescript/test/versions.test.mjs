@@ -1,11 +1,9 @@
 // Deploys the real contracts' versions step by step, and checks which one the SDK chooses. The tests run in order.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import {
-  encodeDeployData, encodeFunctionData, erc20Abi, parseEther, stringToHex, toHex, zeroAddress,
-} from 'viem';
-import { bridgeAbi, getReserveBytecode, reserveAbi, reserveBytecode, routerAbi } from '../dist/index.js';
-import { a, b, deployVersion, forwardTo, install, newKey, send, sender, v1 } from './anvil.mjs';
+import { encodeDeployData, encodeFunctionData, erc20Abi, toHex, zeroAddress } from 'viem';
+import { bridgeAbi, getReserveBytecode, reserveAbi, reserveBytecode } from '../dist/index.js';
+import { a, b, deployVersion, forwardTo, install, newKey, send, sender, v1, wrapperOn } from './anvil.mjs';
 import { A, B, abi, account, addresses as v2, app, start } from './network.mjs';
 
 const gold = newKey().address;
@@ -25,18 +23,6 @@ const toB = (more) => ({ chainId: B, spend: { token: gold, amount: 5n }, calls: 
 const sendEther = (version) => ofBridge(version, 'send', B, zeroAddress, 1n, app);
 const lacks = (chainId) =>
   ({ name: 'VersionError', chainId, needed: 2, shortMessage: new RegExp(`^Rollup ${chainId}`) });
-
-/** Deploys a wrapper, as the bridge of the token's home does. */
-async function wrapperOn(rollup, version, home, token) {
-  const proxy = await rollup.readContract({
-    address: v2.router, abi: routerAbi, functionName: 'proxyOf', args: [home, version.bridge],
-  });
-  await rollup.setBalance({ address: proxy, value: parseEther('1') });
-  const name = stringToHex('GOLD', { size: 32 });
-  const data = encodeFunctionData(ofBridge(version, 'createWrapper', home, token, name, name, 18));
-  await send({ account: proxy, to: version.bridge, data }, rollup);
-  return rollup.readContract(ofBridge(version, 'wrapperOf', home, token));
-}
 
 async function reserveOnB(version, bytecode) {
   const args = [await wrapperOn(b, version, A, gold), zeroAddress, 0n, sender];
