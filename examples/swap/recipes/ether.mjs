@@ -1,5 +1,4 @@
 // Sends native ETH to a new account on the other rollup.
-import { devnetEtherReserve } from '@superblock/sdk';
 import { formatEther, parseEther, zeroAddress } from 'viem';
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts';
 import { B, a, b } from '../devnet.mjs';
@@ -7,8 +6,7 @@ import { B, a, b } from '../devnet.mjs';
 const receiver = privateKeyToAddress(generatePrivateKey());
 
 const route = await a.buildRoute({
-  chainId: B, spend: { token: zeroAddress, amount: parseEther('1') },
-  calls: ({ token }) => [{ reserve: devnetEtherReserve, token, receiver, minimum: parseEther('0.999') }],
+  chainId: B, spend: { token: zeroAddress }, deliver: { token: zeroAddress, amount: parseEther('1'), receiver },
 });
 await a.sendXtSync({ calls: [route.call()] });
 console.log(`The receiver has ${formatEther(await b.getBalance({ address: receiver }))} ether on rollup ${B}.`);

@@ -3,7 +3,7 @@ import { erc20Abi, formatEther, parseEther } from 'viem';
 import { A, B, a, b, bridge, me, read, readJson, write, writeXt } from '../devnet.mjs';
 import { openMorpho } from '../morpho.mjs';
 
-const { gold, goldReserve, weth } = readJson('web/deployment.json');
+const { gold, weth } = readJson('web/deployment.json');
 const loanToken = { address: weth, abi: readJson('out/Weth.sol/Weth.json').abi };
 await write(b, { ...loanToken, value: parseEther('11') }, 'deposit');
 const { morpho, market, id } = await openMorpho(b, loanToken, gold);
@@ -11,10 +11,10 @@ const onMorpho = (functionName, ...args) => ({ to: morpho.address, abi: morpho.a
 const loan = parseEther('0.05');
 
 const borrow = await a.buildRoute({
-  chainId: B, spend: { token: gold, amount: parseEther('10') }, returnHome: B, returnToken: weth,
+  chainId: B, spend: { token: gold, amount: parseEther('10') },
+  deliver: { token: gold }, returnHome: B, returnToken: weth,
   calls: ({ account, token, amount }) => [
-    { reserve: goldReserve, token },
-    { ...onMorpho('supplyCollateral', market, amount, account, '0x'), token: gold },
+    { ...onMorpho('supplyCollateral', market, amount, account, '0x'), token },
     onMorpho('borrow', market, loan, 0n, account, account),
   ],
 });
@@ -32,11 +32,10 @@ await writeXt(b, bridge, 'send', A, weth, loan, me);
 
 const [, shares, collateral] = await read(b, morpho, 'position', id, await a.getRemoteAccount());
 const repay = await a.buildRoute({
-  chainId: B, spend: { token: wethOnA, amount: loan * 101n / 100n }, returnToken: gold,
+  chainId: B, spend: { token: wethOnA, amount: loan * 101n / 100n }, proceedsToken: gold, returnToken: gold,
   calls: ({ account, token }) => [
     { ...onMorpho('repay', market, 0n, shares, account, '0x'), token },
     onMorpho('withdrawCollateral', market, collateral, account, account),
-    { reserve: goldReserve, token: gold },
   ],
 });
 const { results: [[returned]] } = await a.quoteXt({ calls: [repay.call(1n)] });

@@ -1,21 +1,17 @@
 // Buys GOLD for ether on the other rollup's Uniswap: first with a key, and then as any wallet can.
-import { devnetEtherReserve } from '@superblock/sdk';
 import { formatEther, maxUint40, parseEther, zeroAddress } from 'viem';
 import { B, a, readJson } from '../devnet.mjs';
 import { swapRouter } from '../uniswap.mjs';
 
-const { gold, goldReserve, weth, uniswap } = readJson('web/deployment.json');
+const { gold, weth, uniswap } = readJson('web/deployment.json');
 
 const route = await a.buildRoute({
-  chainId: B, spend: { token: zeroAddress, amount: parseEther('0.1') }, returnToken: gold,
-  calls: ({ account, token, amount }) => [
-    { reserve: devnetEtherReserve, token },
-    {
-      to: uniswap, token: zeroAddress, abi: swapRouter.abi, functionName: 'exactInputSingle',
-      args: [[weth, gold, 3000, account, maxUint40, amount, 0n, 0n]],
-    },
-    { reserve: goldReserve, token: gold },
-  ],
+  chainId: B, spend: { token: zeroAddress, amount: parseEther('0.1') },
+  deliver: { token: zeroAddress }, proceedsToken: gold, returnToken: gold,
+  calls: ({ account, token, amount }) => [{
+    to: uniswap, token, abi: swapRouter.abi, functionName: 'exactInputSingle',
+    args: [[weth, gold, 3000, account, maxUint40, amount, 0n, 0n]],
+  }],
 });
 
 const { results: [[quoted]], fee } = await a.quoteXt({ calls: [route.call(1n)] });

@@ -1,7 +1,6 @@
-// Makes the proxy through which the page reads B, and gives ether on A to the address on the command line.
-// Run `npm run deploy` first.
+// Finds the page's reserves, makes the proxy through which it reads B, and gives ether on A to the address on the
+// command line. Run `npm run deploy` first.
 import { writeFileSync } from 'node:fs';
-import { devnetEtherReserve } from '@superblock/sdk';
 import { isAddress, parseEther, zeroAddress } from 'viem';
 import { A, B, a, bridge, read, readJson, router, stop, write } from '../devnet.mjs';
 
@@ -15,11 +14,16 @@ async function proxyOf(address) {
 
 await a.sendTransaction({ to: wallet, value: parseEther('1') });
 const first = readJson('web/deployment.json');
+const { steps: [{ to: etherReserve }, { to: goldReserve }] } = await a.buildRoute({
+  chainId: B, spend: { token: zeroAddress, amount: parseEther('0.1') },
+  deliver: { token: zeroAddress }, proceedsToken: first.gold, returnToken: first.gold,
+});
 writeFileSync('sponsored/deployment.json', JSON.stringify({
   ...first,
   bridge: bridge.address,
-  etherReserve: devnetEtherReserve,
-  etherReserveProxy: await proxyOf(devnetEtherReserve),
+  etherReserve,
+  goldReserve,
+  etherReserveProxy: await proxyOf(etherReserve),
   etherWrapper: await read(a, bridge, 'wrapperOf', A, zeroAddress),
 }, null, 2));
 console.log('Your wallet received 1 ether on rollup 77777.');

@@ -1,6 +1,6 @@
-import { type RouteContext, type RouteParameters, devnetEtherReserve } from '@superblock/sdk';
+import type { RouteContext, RouteParameters } from '@superblock/sdk';
 import { encodeFunctionData, maxUint40, parseAbi, zeroAddress } from 'viem';
-import { b, gold, goldReserve, uniswap, weth } from './config';
+import { b, gold, uniswap, weth } from './config';
 
 const abi = parseAbi([
   'function multicall(bytes[])',
@@ -11,12 +11,8 @@ const abi = parseAbi([
 /** Describes the route: sell this GOLD on the other rollup's Uniswap, and bring the ether home. */
 export function swap(amount: bigint): RouteParameters {
   return {
-    chainId: b.id, spend: { token: gold, amount }, returnToken: zeroAddress,
-    calls: (context) => [
-      { reserve: goldReserve, token: context.token },
-      { to: uniswap, token: gold, data: sellForEther(context) },
-      { reserve: devnetEtherReserve, token: zeroAddress },
-    ],
+    chainId: b.id, spend: { token: gold, amount }, deliver: { token: gold }, returnToken: zeroAddress,
+    calls: (context) => [{ to: uniswap, token: gold, data: sellForEther(context) }],
   };
 }
 

@@ -1,15 +1,20 @@
 // Sends ether over the bridge, checks a quoted fee, a view and the refusals of routes, and prints the gas for
 // docs/apps/tokens.md. FirstAppIT runs this in the first app's folder, after the recipes.
 import assert from 'node:assert/strict';
-import { devnetEtherReserve } from '@superblock/sdk';
+import { devnetEtherReserve, reserveAbi, reserveBytecode } from '@superblock/sdk';
 import { encodeFunctionData, erc20Abi, maxUint40, parseEther, zeroAddress } from 'viem';
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts';
 import { A, B, a, b, bridge, deploy, me, read, readJson, router, write, writeXt } from './devnet.mjs';
 import { swapRouter } from './uniswap.mjs';
 
-const { gold, goldReserve, weth, uniswap } = readJson('web/deployment.json');
+const { gold, weth, uniswap } = readJson('web/deployment.json');
 const stranger = privateKeyToAddress(generatePrivateKey());
 const amount = parseEther('1');
+
+const wrapper = await read(b, bridge, 'wrapperOf', A, gold);
+const reserveCode = { abi: reserveAbi, bytecode: reserveBytecode };
+const { address: goldReserve } = await deploy(b, reserveCode, wrapper, gold, 500n, me);
+await write(b, { address: gold, abi: erc20Abi }, 'transfer', goldReserve, 75n * amount);
 
 const delivery = (reserve, minimum, spent = amount) => a.buildRoute({
   chainId: B, spend: { token: gold, amount: spent },
@@ -52,6 +57,24 @@ await a.quoteXt({ calls: [asWrapper.call(90n * amount)] });
 const nothing = await a.buildRoute({ chainId: B, returnToken: gold, calls: () => [] });
 await assert.rejects(a.quoteOrder({ ...nothing.order(1n), args: [{ ...nothing.order(1n).args[0], minimum: 0n }] }),
   /the app pays only 0/);
+
+// A call takes one GOLD. The route delivers exactly that, or more, and does what its quote says by key and by order.
+const goldOf = (rollup, owner) => read(rollup, { address: gold, abi: erc20Abi }, 'balanceOf', owner);
+const payment = { to: gold, abi: erc20Abi, functionName: 'transfer', args: [stranger, amount] };
+for (const [spend, deliver] of [[{}, { amount }], [{ amount: 2n * amount }, {}]]) {
+  const parameters = {
+    chainId: B, spend: { token: gold, ...spend }, deliver: { token: gold, ...deliver }, calls: () => [payment],
+  };
+  const [route, { spent, change, leftBehind }] = [await a.buildRoute(parameters), await a.quoteRoute(parameters)];
+  assert.deepEqual([spent - change, leftBehind], [spend.amount ? 1001499500000000000n : 1000500250125062532n, []]);
+  const balances = () => Promise.all([goldOf(a, me), goldOf(b, stranger), goldOf(b, route.account)]);
+  const [mine, theirs, kept] = await balances();
+  await a.sendXtSync({ calls: [route.call()] });
+  const byOrder = await a.sendOrder({ ...route.order(), maxFee: (await a.quoteOrder(route.order())).fee });
+  await a.waitForOrder(byOrder);
+  const cost = 2n * (spent - change) + byOrder.signed.order.fee;
+  assert.deepEqual(await balances(), [mine - cost, theirs + 2n * amount, kept]);
+}
 
 const calls = [{ to: bridge.address, abi: bridge.abi, functionName: 'send', args: [B, zeroAddress, 5n, me], value: 5n }];
 const { results, fee, prepared } = await a.quoteXt({ calls });

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.acceptance.browser.FirstApp;
+import network.superblock.acceptance.browser.FirstAppFailures;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,6 +36,7 @@ class FirstAppIT {
     try (var browser = Browser.start();
         var app = FirstApp.start(network, "anvil")) {
       app.assertSwapsAndRefusesIn(browser);
+      new FirstAppFailures(app, browser).assertTheFirstPageRecovers();
     }
   }
 

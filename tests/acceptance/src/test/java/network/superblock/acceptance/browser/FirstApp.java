@@ -46,8 +46,9 @@ public final class FirstApp implements AutoCloseable {
 
   public static final String PAGE = "docs/apps/first-app.md";
 
+  static final Path WALLETS = Path.of("src/test/wallets");
+
   private static final Path OUTPUT = Path.of("target", "first-app").toAbsolutePath();
-  private static final Path WALLETS = Path.of("src/test/wallets");
   private static final Duration COMMAND_LIMIT = Duration.ofMinutes(10);
   private static final String ORDER = "PermitWitnessTransferFrom";
 
@@ -139,7 +140,7 @@ public final class FirstApp implements AutoCloseable {
     return run("node script.mjs");
   }
 
-  /** Swaps twice, and then asks for more than the pool pays, and than a reserve has. */
+  /** Swaps twice, and then asks for more than the pool pays. */
   public void assertSwapsAndRefusesIn(Browser browser) throws Exception {
     connect(browser, "npm start");
     browser.awaitText("#GOLD", "100");
@@ -172,13 +173,7 @@ public final class FirstApp implements AutoCloseable {
     awaitTwoBlocks();
     assertThat(balances()).isEqualTo(before);
     assertThat(rollup(B).balance(user.address())).isEqualTo(Wei.ZERO);
-
-    browser.driver().findElement(By.name("GOLD")).sendKeys(Keys.BACK_SPACE, Keys.BACK_SPACE, "60");
-    browser.awaitText(
-        "#quote",
-        "A reserve has only 55.01 of liquidity, but this swap needs 59.97. Try a smaller amount.");
-    assertThat(browser.count("form button:disabled")).isOne();
-    assertThat(signed()).as("both refusals came before a signature").hasSize(3);
+    assertThat(signed()).as("the refusal came before a signature").hasSize(3);
 
     browser.visit(refused);
     browser.awaitParts(".rows", "User of a relayer");
@@ -199,6 +194,17 @@ public final class FirstApp implements AutoCloseable {
     browser.visit(console().resolve("/address/" + deployment().get("uniswap").asString()));
     browser.awaitParts(".rows tr:has(a[href='/xt/%s'])".formatted(xt), "Called in an xT of", who);
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  /** Asks the last release's page for more than the reserve has that its app has deployed. */
+  public void assertRefusesMoreThanItsOwnReserveHas(Browser browser) {
+    browser.visit(page.http());
+    browser.awaitParts("#quote", "You get");
+    type(browser, "GOLD", "60");
+    browser.awaitText(
+        "#quote",
+        "A reserve has only 55.01 of liquidity, but this swap needs 59.97. Try a smaller amount.");
+    assertThat(browser.count("form button:disabled")).isOne();
   }
 
   /** Buys GOLD with one sponsored transaction, and finds its xT by the transaction's hash. */
@@ -247,13 +253,26 @@ public final class FirstApp implements AutoCloseable {
     browser.driver().findElement(By.id("connect")).click();
   }
 
-  private static void swap(Browser browser, String minimum) {
+  URI pageUrl() {
+    return page.http();
+  }
+
+  DevKey user() {
+    return user;
+  }
+
+  static void swap(Browser browser, String minimum) {
     var button = browser.driver().findElement(By.cssSelector("form button"));
     browser.await().until(button::isEnabled);
-    var field = browser.driver().findElement(By.name("ETH"));
-    field.clear();
-    field.sendKeys(minimum);
+    type(browser, "ETH", minimum);
     button.click();
+  }
+
+  /** Replaces a field's text with keystrokes, because React does not notice {@code clear}. */
+  static void type(Browser browser, String name, String text) {
+    var field = browser.driver().findElement(By.name(name));
+    var old = requireNonNull(field.getDomProperty("value"));
+    field.sendKeys(Keys.END + Keys.BACK_SPACE.toString().repeat(old.length()) + text);
   }
 
   /** Swaps, and checks the page's words against the user's native ETH and GOLD on A. */
@@ -292,7 +311,7 @@ public final class FirstApp implements AutoCloseable {
   }
 
   /** Lists the types of the messages that the wallet has signed. */
-  private List<String> signed() {
+  List<String> signed() {
     var response = new RawHttp(wallet.http()).get("/");
     assertThat(response.status()).as("%s", response).isEqualTo(200);
     return List.of(response.as(String[].class));
@@ -306,7 +325,7 @@ public final class FirstApp implements AutoCloseable {
     return List.of(gold(), rollup(A).balance(user.address()).amount());
   }
 
-  private BigInteger gold() {
+  BigInteger gold() {
     var token = Address.fromHex(deployment().get("gold").asString());
     return rollup(A).read(token, TokenContract.balanceOf(user.address()));
   }

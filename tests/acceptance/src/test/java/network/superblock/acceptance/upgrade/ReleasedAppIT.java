@@ -42,6 +42,7 @@ class ReleasedAppIT {
     try (var browser = Browser.start();
         var app = FirstApp.startFrom(Release.checkout(), network, "released")) {
       app.assertSwapsAndRefusesIn(browser);
+      app.assertRefusesMoreThanItsOwnReserveHas(browser);
     }
   }
 
