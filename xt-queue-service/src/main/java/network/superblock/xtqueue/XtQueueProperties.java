@@ -28,7 +28,8 @@ import org.springframework.validation.annotation.Validated;
  * @param traceNodes the JSON-RPC URL of a node with the eth and debug APIs for each rollup, by
  *     chain id. It turns call traces on, which are expensive and reveal the legs of aborted xTs to
  *     anyone
- * @param traceArtifacts a Foundry {@code out} folder, whose contracts the call traces decode
+ * @param traceArtifacts Foundry's {@code out} or Hardhat's {@code artifacts} folder, whose
+ *     contracts the call traces decode
  */
 @Validated
 @ConfigurationProperties("superblock.queue")

@@ -26,13 +26,23 @@ export function failedCallWords(trace, reason) {
 
 export function tracePanel(trace) {
   if (trace.problem) return panel('trace', 'Trace', hint(`The trace is not available: ${trace.problem}`));
+  const list = el('ol', { class: 'trace' });
+  const toggle = el('input', { type: 'checkbox', id: 'trace-full' });
+  toggle.onchange = () => list.replaceChildren(...trace.calls.map((call) => callItem(call, toggle.checked)));
+  toggle.onchange();
   return panel('trace', 'Trace',
     trace.simulated ? hint('This is a simulation on the latest blocks, whose state may have changed since.') : null,
-    el('ol', { class: 'trace' }, trace.calls.map((call) => callItem(call))),
+    trace.calls.some(hasInternals) ? el('label', { class: 'quiet' }, toggle, ' Show the internals of the network’s contracts') : null,
+    list,
     trace.truncated ? hint('The trace is too large, so some calls are missing.') : null);
 }
 
-function callItem(call, callersChain) {
+const hasInternals = ({ steps }) => steps.some(({ internal, call }) => internal || (call && hasInternals(call)));
+
+/** Replaces each internal step with its contents. */
+const folded = (steps) => steps.flatMap((step) => (step.internal ? folded(step.call?.steps ?? []) : [step]));
+
+function callItem(call, isFull, callersChain) {
   const { chainId, type, address, contract, value, outcome, result, steps } = call;
   const crosses = chainId !== callersChain;
   const notes = [type !== 'CALL' && type.toLowerCase(), value && `${count(BigInt(value))} wei`];
@@ -43,6 +53,7 @@ function callItem(call, callersChain) {
       mono(`.${call.function}(${call.arguments})`), ' ',
       el('span', { class: 'quiet' }, [...notes, `${count(call.gasUsed)} gas`].filter(Boolean).join(', '))),
     el('ol', {},
-      steps.map((step) => (step.call ? callItem(step.call, chainId) : el('li', {}, mono(`emit ${step.event}`)))),
+      (isFull ? steps : folded(steps))
+        .map((step) => (step.call ? callItem(step.call, isFull, chainId) : el('li', {}, mono(`emit ${step.event}`)))),
       outcome === 'RETURNED' && !result ? null : el('li', {}, badge(...OUTCOMES[outcome]), ' ', mono(result))));
 }

@@ -52,6 +52,11 @@ public final class TokenContract {
     return TOKEN.query(AbiValues::integer, "balanceOf", account);
   }
 
+  /** Reads a token's symbol, which is untrusted text. */
+  public static ContractCall<String> symbol() {
+    return TOKEN.query(AbiValues::text, "symbol");
+  }
+
   public static ContractCall<BigInteger> totalSupply() {
     return TOKEN.query(AbiValues::integer, "totalSupply");
   }

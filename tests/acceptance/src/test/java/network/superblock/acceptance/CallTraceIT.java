@@ -14,16 +14,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.api.xt.UnsignedXt;
-import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.MinedTransaction;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.cli.SuperblockCommand;
+import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
@@ -45,6 +47,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.openqa.selenium.By;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A developer debugs a shop on another rollup. B runs on geth if that is installed. */
@@ -105,7 +108,6 @@ class CallTraceIT {
   @Timeout(300)
   static void start(@TempDir Path data, @TempDir Path project) throws Exception {
     out = project.resolve("out");
-    Files.createDirectories(out);
     var ofB = Geth.isInstalled() ? RollupClient.GETH : RollupClient.ANVIL;
     network =
         new TestDevnet(
@@ -239,33 +241,45 @@ class CallTraceIT {
   }
 
   @Test
-  void aTraceNamesTheBridgesWrappedTokensAndAccounts() {
-    var gold = ChainSetup.ON_ROLLUPS.token();
-    var user = DEVELOPER.address();
-    var call =
-        BridgeContract.Call.withAll(
-            gold, Address.ZERO, TokenContract.approve(user, BigInteger.ONE));
-    var route =
-        new BridgeContract.Request(
-            B, Address.ZERO, BigInteger.ONE, List.of(call), A, Address.ZERO, BigInteger.ZERO, user);
-    var bridge = BridgeContract.address(ChainSetup.ON_ROLLUPS.mailbox());
+  void aRouteShowsItsOwnCallsAndFoldsTheBridgesBookkeeping() {
+    var xt = network.submit(network.sign(Demo.BRIDGE, Accounts.user(2)));
+    network.waitFor(xt, StatusName.INCLUDED);
 
-    assertThat(
-            superblock(
-                    "trace",
-                    "--chain",
-                    A,
-                    "--from",
-                    user,
-                    "--to",
-                    bridge,
-                    "--value",
-                    1,
-                    "--data",
-                    BridgeContract.sendAndCall(route))
-                .text())
-        .contains("WrappedToken::mint(", "RemoteAccount::", "No transaction failed.")
-        .doesNotContain("::0x");
+    assertThat(callsIn(superblock("trace", xt).text()))
+        .containsExactly(
+            "GOLD::approve",
+            "TokenBridge::sendAndCall",
+            "TokenBridge::receiveCall",
+            "Reserve::exchange");
+    var full = superblock("trace", "--full", xt).text();
+    assertThat(callsIn(full)).containsOnlyOnce("GOLD.77777::mint", "RemoteAccount::run");
+    assertThat(full).contains("emit Exchanged(").doesNotContain("::0x", "0x::", "[delegatecall]");
+    try (var browser = Browser.start()) {
+      browser.visit(network.console().url().resolve("/xt/" + xt));
+      browser.awaitParts("#trace", "Reserve.exchange(");
+      assertThat(browser.text("#trace")).doesNotContain(".mint(");
+      browser.driver().findElement(By.id("trace-full")).click();
+      browser.awaitParts("#trace", "GOLD.77777.mint(");
+    }
+  }
+
+  @Test
+  void aFoldedTraceKeepsTheCallThatFailed() {
+    var xt = network.submit(network.sign(Demo.BRIDGE_NO_FUNDS, Accounts.user(3)));
+    network.waitFor(xt, StatusName.ABORTED);
+
+    var text = superblock("trace", xt).text();
+
+    assertThat(callsIn(text)).containsSequence("TokenBridge::sendAndCall", "GOLD::transferFrom");
+    assertThat(text).contains("GOLD.transferFrom failed on rollup 77777: ERC20InsufficientBalance");
+  }
+
+  private static List<String> callsIn(String trace) {
+    return Pattern.compile("[\\w.]+::\\w+")
+        .matcher(trace)
+        .results()
+        .map(MatchResult::group)
+        .toList();
   }
 
   @Test

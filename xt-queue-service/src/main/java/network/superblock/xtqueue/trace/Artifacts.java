@@ -29,7 +29,9 @@ final class Artifacts {
 
   private static final Logger log = LoggerFactory.getLogger(Artifacts.class);
 
-  private static final int MAX_DEPTH = 6;
+  /** Hardhat repeats each source's path, which is long for a library. */
+  private static final int MAX_DEPTH = 16;
+
   private static final int MAX_FILES = 5_000;
   private static final long MAX_FILE_BYTES = 32 << 20;
 
@@ -72,6 +74,10 @@ final class Artifacts {
   }
 
   private List<Path> files() {
+    // The folder does not exist before the first build, or after a clean.
+    if (Files.notExists(folder)) {
+      return List.of();
+    }
     try (var files =
         Files.find(
             folder,

@@ -1,9 +1,11 @@
 package network.superblock.xtqueue.trace;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,6 +14,10 @@ import network.superblock.api.xt.XtTrace.Step;
 import network.superblock.api.xt.XtTrace.TracedCall;
 import network.superblock.contracts.AbiDecoder;
 import network.superblock.contracts.AbiDecoder.Decoded;
+import network.superblock.contracts.AppContracts;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.Permit2;
+import network.superblock.contracts.ReserveContract;
 import network.superblock.contracts.Revert;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -19,6 +25,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.UntrustedText;
+import org.jspecify.annotations.Nullable;
 
 /** Names the contracts in one trace, and decodes their calls, results and events. */
 final class CallDecoder {
@@ -33,7 +40,7 @@ final class CallDecoder {
   private static final Pattern CLONE =
       Pattern.compile("0x363d3d373d3d3d363d73(.{40})5af43d82803e903d91602b57fd5bf3");
 
-  private static final int CLONE_SIZE = 45;
+  static final int CLONE_SIZE = 45;
 
   private static final String NO_CODE =
       "the address has no code; if it stands for a contract on another rollup, call the router's"
@@ -47,20 +54,43 @@ final class CallDecoder {
   }
 
   private final Map<Location, Bytes> codes;
-  private final Map<Address, String> names;
+  private final Map<Location, String> symbols;
+  private final Map<Address, String> names = new HashMap<>();
+
+  /** The network's contracts for apps. The router's calls are left out of a trace altogether. */
+  private final Set<Address> appContracts = new HashSet<>();
+
   private final Map<Location, Artifacts.Contract> deployed = new HashMap<>();
+  private final Set<Location> reserves = new HashSet<>();
   private final List<AbiDecoder> abis;
 
   /**
    * Creates a decoder for the developer's contracts and the network's.
    *
    * @param codes the bytecode of the called accounts; one that is missing gets no name
-   * @param names the names of the network's contracts
+   * @param symbols the symbols of the called tokens, which name those without an artifact
    */
   CallDecoder(
-      Map<Location, Bytes> codes, Map<Address, String> names, List<Artifacts.Contract> contracts) {
+      Map<Location, Bytes> codes,
+      Map<Location, String> symbols,
+      Address mailbox,
+      List<Artifacts.Contract> contracts) {
     this.codes = codes;
-    this.names = names;
+    this.symbols = symbols;
+    names.put(Permit2.ADDRESS, "Permit2");
+    for (var version : AppContracts.all(mailbox)) {
+      names.put(version.orders(), "Orders");
+      names.put(version.bridge(), "TokenBridge");
+      names.put(version.wrapperCode(), "WrappedToken");
+      names.put(version.accountCode(), "RemoteAccount");
+      version.executorCode().ifPresent(code -> names.put(code, "OrderExecutor"));
+    }
+    appContracts.addAll(names.keySet());
+    var router = CallRouterContract.address(mailbox);
+    names.put(mailbox, "Mailbox");
+    names.put(router, "CallRouter");
+    names.put(CallRouterContract.proxyCode(router), "CallProxy");
+    names.put(CallRouterContract.adapter(mailbox), "Erc7786Adapter");
     this.abis =
         Stream.concat(contracts.stream().map(Artifacts.Contract::abi), NETWORK.stream()).toList();
     codes.forEach((location, code) ->
@@ -68,18 +98,22 @@ final class CallDecoder {
             .filter(it -> it.isDeployedAs(code))
             .findFirst()
             .ifPresent(it -> deployed.put(location, it)));
+    codes.forEach((location, code) -> {
+      if (ReserveContract.isDeployedAs(code)) {
+        reserves.add(location);
+      }
+    });
   }
 
   /** Describes a call, given the steps inside it. */
   TracedCall describe(CallFrame call, List<Step> steps) {
-    var contract = deployed.get(Location.of(call));
     var function = function(call);
     var outcome = outcomeOf(call);
     return new TracedCall(
         call.chain(),
         call.type(),
         call.to(),
-        contract == null ? names.get(implementationOf(call)) : contract.name(),
+        nameOf(call),
         function.name(),
         function.arguments(),
         call.value().equals(Wei.ZERO) || call.type().equals("DELEGATECALL") ? null : call.value(),
@@ -92,6 +126,26 @@ final class CallDecoder {
           case NO_CODE -> NO_CODE;
         },
         steps);
+  }
+
+  private @Nullable String nameOf(CallFrame call) {
+    var location = Location.of(call);
+    var network = reserves.contains(location) ? "Reserve" : names.get(implementationOf(call));
+    var artifact = artifactOf(call).filter(_ -> network == null).map(Artifacts.Contract::name);
+    return artifact.orElse(symbols.getOrDefault(location, network));
+  }
+
+  private Optional<Artifacts.Contract> artifactOf(CallFrame call) {
+    return Optional.ofNullable(deployed.get(new Location(call.chain(), implementationOf(call))));
+  }
+
+  /** Returns whether the called contract is a reserve, or part of the bridge or of orders. */
+  boolean callsNetwork(CallFrame call) {
+    return appContracts.contains(implementationOf(call)) || reserves.contains(Location.of(call));
+  }
+
+  boolean callsClone(CallFrame call) {
+    return !call.isCreation() && !implementationOf(call).equals(call.to());
   }
 
   /** Returns the called address, or the address of its implementation if it is a clone. */
@@ -164,7 +218,7 @@ final class CallDecoder {
 
   /** Tries the called contract's own ABI first, because others may use the same selector. */
   private <T> Optional<T> decode(CallFrame call, Function<AbiDecoder, Optional<T>> decoding) {
-    var own = Stream.ofNullable(deployed.get(Location.of(call))).map(Artifacts.Contract::abi);
+    var own = artifactOf(call).stream().map(Artifacts.Contract::abi);
     return Stream.concat(own, abis.stream())
         .flatMap(abi -> decoding.apply(abi).stream())
         .findFirst();

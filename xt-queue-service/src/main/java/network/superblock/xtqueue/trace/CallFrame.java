@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -77,6 +78,25 @@ record CallFrame(
     var all = new ArrayList<>(List.of(this));
     calls.forEach(call -> all.addAll(call.withInnerCalls()));
     return all;
+  }
+
+  /** Merges each call of a clone with the call by which the clone delegates to its code. */
+  CallFrame withClonesMerged(Predicate<CallFrame> callsClone) {
+    var body = calls.size() == 1 && callsClone.test(this) ? calls.getFirst() : this;
+    var inner = body.calls.stream().map(it -> it.withClonesMerged(callsClone)).toList();
+    return new CallFrame(
+        chain,
+        type,
+        from,
+        to,
+        value,
+        input,
+        output,
+        gasUsed,
+        error,
+        inner,
+        body.logs,
+        body.isComplete);
   }
 
   /** Adds a last call at the origin of the failure, for an address whose code size it has read. */

@@ -59,12 +59,13 @@ final class CallTree {
    */
   CallTree(
       List<CallFrame> transactions, boolean isTruncated, Address mailbox, CallDecoder decoder) {
-    this.transactions = transactions;
+    this.transactions =
+        transactions.stream().map(it -> it.withClonesMerged(decoder::callsClone)).toList();
     this.mailbox = mailbox;
     this.router = CallRouterContract.address(mailbox);
     this.proxyCode = CallRouterContract.proxyCode(router);
     this.decoder = decoder;
-    var all = transactions.stream().flatMap(it -> it.withInnerCalls().stream()).toList();
+    var all = this.transactions.stream().flatMap(it -> it.withInnerCalls().stream()).toList();
     this.isTruncated = isTruncated || !all.stream().allMatch(CallFrame::isComplete);
     var received = new HashMap<Message, CallFrame>();
     all.forEach(call -> findExecutions(call.calls(), received));
@@ -168,14 +169,19 @@ final class CallTree {
       isTruncated |= !call.calls().isEmpty();
       return steps;
     }
+    var isFolded = decoder.callsNetwork(call);
     var logs = new ArrayDeque<CallFrame.Log>(call.to().equals(router) ? List.of() : call.logs());
     for (var i = 0; i <= call.calls().size(); i++) {
       var isEnd = i == call.calls().size();
       while (!logs.isEmpty() && (isEnd || logs.getFirst().position() <= i)) {
-        steps.add(new Step(null, decoder.describe(call, logs.removeFirst().log())));
+        var event = decoder.describe(call, logs.removeFirst().log());
+        steps.add(new Step(null, event, isFolded ? true : null));
       }
       if (!isEnd && !moved.contains(call.calls().get(i))) {
-        steps.addAll(shown(call.calls().get(i), depth + 1));
+        var inner = call.calls().get(i);
+        var shown = shown(inner, depth + 1);
+        steps.addAll(
+            isFolded ? InternalSteps.mark(call, i, decoder.callsNetwork(inner), shown) : shown);
       }
     }
     return steps;
@@ -202,6 +208,6 @@ final class CallTree {
                     .flatMap(step -> Stream.ofNullable(step.call()))
                     .anyMatch(
                         it -> call.from().equals(router) || !it.chainId().equals(call.chain())));
-    return isTransparent ? steps : List.of(new Step(decoder.describe(call, steps), null));
+    return isTransparent ? steps : List.of(new Step(decoder.describe(call, steps), null, null));
   }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtTrace;
 import network.superblock.clients.execution.rpc.BlockSimulation;
@@ -20,13 +21,13 @@ import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.clients.execution.rpc.Tracers;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.clients.simulation.LegSimulator;
-import network.superblock.contracts.AppContracts;
-import network.superblock.contracts.CallRouterContract;
-import network.superblock.contracts.Permit2;
+import network.superblock.contracts.AbiMismatchException;
+import network.superblock.contracts.TokenContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
@@ -36,7 +37,6 @@ import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.trace.CallDecoder.Location;
 import network.superblock.xtqueue.trace.TraceException.Kind;
-import network.superblock.xtqueue.xt.RollupContracts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +60,8 @@ public final class TraceNodes {
 
   /** The most accounts whose code one trace fetches. Further ones get no name. */
   private static final int MAX_ACCOUNTS = 64;
+
+  private static final Pattern SYMBOL = Pattern.compile("[\\w.-]{1,48}");
 
   /** The most gas of a transaction that {@link #CODE_CHECK} follows, which is slow. */
   private static final long MAX_STEPPED_GAS = 1_000_000;
@@ -94,16 +96,10 @@ public final class TraceNodes {
   private final Map<ChainId, JsonRpcClient> nodes = new HashMap<>();
   private final Optional<Artifacts> artifacts;
   private final RollupMailboxes mailboxes;
-  private final RollupContracts contracts;
 
-  TraceNodes(
-      XtQueueProperties settings,
-      RollupMailboxes mailboxes,
-      RollupContracts contracts,
-      CallGuardFactory guards) {
+  TraceNodes(XtQueueProperties settings, RollupMailboxes mailboxes, CallGuardFactory guards) {
     this.artifacts = Optional.ofNullable(settings.traceArtifacts()).map(Artifacts::new);
     this.mailboxes = mailboxes;
-    this.contracts = contracts;
     settings
         .traceNodes()
         .forEach((chain, url) -> {
@@ -214,23 +210,35 @@ public final class TraceNodes {
     }
 
     CallTree tree(ChainId first) {
-      var own = contracts.forMailbox(mailboxOf(first));
-      var names = new HashMap<Address, String>();
-      names.put(own.mailbox(), "Mailbox");
-      names.put(own.router(), "CallRouter");
-      names.put(CallRouterContract.proxyCode(own.router()), "CallProxy");
-      names.put(own.adapter(), "Erc7786Adapter");
-      names.put(Permit2.ADDRESS, "Permit2");
-      for (var version : AppContracts.all(own.mailbox())) {
-        names.put(version.orders(), "Orders");
-        names.put(version.bridge(), "TokenBridge");
-        names.put(version.wrapperCode(), "WrappedToken");
-        names.put(version.accountCode(), "RemoteAccount");
-        version.executorCode().ifPresent(code -> names.put(code, "OrderExecutor"));
+      var mailbox = mailboxOf(first);
+      var codes = codes();
+      var symbols = new HashMap<Location, String>();
+      codes.forEach((at, code) -> symbolOf(at, code).ifPresent(it -> symbols.put(at, it)));
+      var built = artifacts.map(Artifacts::contracts).orElse(List.of());
+      return new CallTree(
+          transactions, isTruncated, mailbox, new CallDecoder(codes, symbols, mailbox, built));
+    }
+
+    /** Reads a token's symbol; empty for other contracts, and for a symbol that is not one word. */
+    private Optional<String> symbolOf(Location contract, Bytes code) {
+      var symbol = TokenContract.symbol();
+      if (code.size() != CallDecoder.CLONE_SIZE && !code.toHex().contains(symbol.input().toHex())) {
+        return Optional.empty();
       }
-      var decoder =
-          new CallDecoder(codes(), names, artifacts.map(Artifacts::contracts).orElse(List.of()));
-      return new CallTree(transactions, isTruncated, own.mailbox(), decoder);
+      var call =
+          Map.of(
+              "to",
+              contract.address().toString(),
+              "data",
+              symbol.input().toString(),
+              "gas",
+              "0x30000");
+      try {
+        var returned = nodeOf(contract.chain()).callUntrusted("eth_call", call, "latest");
+        return Optional.of(symbol.read(Hex.bytes(returned))).filter(SYMBOL.asMatchPredicate());
+      } catch (JsonRpcException | AbiMismatchException _) {
+        return Optional.empty();
+      }
     }
 
     /** Finds the code of the called accounts, including those that the xT itself creates. */

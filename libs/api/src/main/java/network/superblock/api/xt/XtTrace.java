@@ -62,7 +62,10 @@ public record XtTrace(
    * An inner call or an event. Exactly one of the two is present.
    *
    * @param event the decoded event, such as {@code Sold(count: 3)}
+   * @param internal true if it is only the bookkeeping of the network's own contracts; an internal
+   *     call may contain steps that are not
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Step(@Nullable TracedCall call, @Nullable String event) {}
+  public record Step(
+      @Nullable TracedCall call, @Nullable String event, @Nullable Boolean internal) {}
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtTrace;
 import network.superblock.cli.command.Exit;
@@ -84,6 +85,11 @@ public final class TraceCommand implements Callable<Integer> {
 
   @ArgGroup(multiplicity = "1")
   private @Nullable Subject subject;
+
+  @Option(
+      names = "--full",
+      description = "also print the internal calls and events of the network's own contracts")
+  private boolean isFull;
 
   @Mixin private NetworkOption network = new NetworkOption();
   @Mixin private Output output = new Output();
@@ -166,7 +172,7 @@ public final class TraceCommand implements Callable<Integer> {
                 call.arguments(),
                 call.type().equals("CALL") ? "" : " [" + call.type().toLowerCase(Locale.ROOT) + "]",
                 namesRollup ? " [rollup " + call.chainId() + "]" : ""));
-    for (var step : call.steps()) {
+    for (var step : shownIn(call).toList()) {
       var inner = step.call();
       if (inner == null) {
         line(indent + "├─ emit " + step.event());
@@ -182,6 +188,15 @@ public final class TraceCommand implements Callable<Integer> {
           case NO_CODE -> "NoCode";
         };
     line("%s└─ ← [%s] %s".formatted(indent, outcome, call.result()).stripTrailing());
+  }
+
+  /** Lists a call's steps. Unless all are wanted, replaces each internal one with its contents. */
+  private Stream<XtTrace.Step> shownIn(XtTrace.TracedCall call) {
+    return call.steps().stream()
+        .flatMap(step ->
+            isFull || !Boolean.TRUE.equals(step.internal())
+                ? Stream.of(step)
+                : Stream.ofNullable(step.call()).flatMap(this::shownIn));
   }
 
   private void line(String text) {

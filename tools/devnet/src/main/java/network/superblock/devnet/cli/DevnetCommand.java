@@ -98,7 +98,7 @@ final class DevnetCommand implements Callable<Integer> {
   @Option(
       names = "--artifacts",
       paramLabel = "<directory>",
-      description = "Foundry's out folder, whose contracts the call traces decode")
+      description = "Foundry's out or Hardhat's artifacts folder, for the call traces")
   private @Nullable Path artifacts;
 
   @Option(
@@ -128,12 +128,14 @@ final class DevnetCommand implements Callable<Integer> {
     if (spec != null && slot != null && slot.compareTo(NetworkFacts.SHORTEST_SLOT) < 0) {
       throw new ParameterException(spec.commandLine(), "--slot takes whole seconds, two or more");
     }
-    if (spec != null && artifacts != null && !Files.isDirectory(artifacts)) {
+    if (spec != null && artifacts != null && Files.isRegularFile(artifacts)) {
       throw new ParameterException(
-          spec.commandLine(),
-          "--artifacts: there is no folder " + artifacts + ". Run 'forge build' first");
+          spec.commandLine(), "--artifacts takes a folder, but " + artifacts + " is a file");
     }
     var terminal = new Terminal(requireNonNull(spec).commandLine().getOut(), new WallClock());
+    if (artifacts != null && Files.notExists(artifacts)) {
+      terminal.say("there is no folder %s yet. Traces use it after a build".formatted(artifacts));
+    }
     try {
       return run(terminal);
     } catch (StartFailedException | IllegalArgumentException e) {
