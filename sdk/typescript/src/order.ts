@@ -23,7 +23,7 @@ import { abortable, kindOf, requireSigner, untilSignatureHolds } from './wallet.
 export type SignedOrder = {
   chainId: number;
   user: Address;
-  /** The Orders contract that the user has signed for. Without it, the relayer takes the oldest that is deployed. */
+  /** The Orders contract that the user has signed for. Without it, the relayer takes its default version. */
   spender?: Address;
   permit: { permitted: { token: Address; amount: bigint }; nonce: bigint; deadline: bigint };
   order: {

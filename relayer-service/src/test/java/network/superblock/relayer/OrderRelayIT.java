@@ -365,15 +365,21 @@ class OrderRelayIT {
   }
 
   @Test
-  void anOrderWithoutASpenderUsesTheOldestVersionThatIsDeployed() {
-    relayed(ofUser(1));
-    assertThat(calledContract()).isEqualTo(VERSIONS.getLast().orders());
-
-    queue.versions.put(A, VERSIONS);
-    queue.versions.put(Samples.B, VERSIONS);
+  void anOlderVersionThatSomebodyDeploysLaterDoesNotBecomeTheDefault() {
+    queue.versions.replaceAll((_, _) -> VERSIONS);
     relayer.deployments.read(A);
     relayed(SIGNED);
-    assertThat(calledContract()).isEqualTo(VERSIONS.getFirst().orders());
+    assertThat(calledContract()).isEqualTo(VERSIONS.getLast().orders());
+
+    assertThat(relayer.restarted().deployments.defaultVersion()).isEqualTo(VERSIONS.getLast());
+  }
+
+  @Test
+  void onAnUpgradedNetworkTheDefaultIsTheOldestVersionOfAnyRollup() {
+    DATABASE.execute("DELETE FROM default_version");
+    queue.versions.put(Samples.B, VERSIONS);
+
+    assertThat(relayer.restarted().deployments.defaultVersion()).isEqualTo(VERSIONS.getFirst());
   }
 
   @Test

@@ -18,6 +18,7 @@ import network.superblock.protocol.queue.StatusName;
 import network.superblock.relayer.domain.Relay;
 import network.superblock.relayer.jsonrpc.OrderReads;
 import network.superblock.relayer.jsonrpc.RollupNodes;
+import network.superblock.relayer.postgres.DefaultVersionRepository;
 import network.superblock.relayer.postgres.OnchainOrderRepository;
 import network.superblock.relayer.postgres.RelayRepository;
 import network.superblock.relayer.postgres.RelayRow;
@@ -88,7 +89,7 @@ final class TestRelayer implements AutoCloseable {
     outboxes = () -> new Outbox(observed, keys, client, ApiJson.MAPPER, clock, meters);
     outbox = outboxes.get();
     var reads = new OrderReads(settings, nodes);
-    deployments = new Deployments(settings, client);
+    deployments = new Deployments(settings, client, database.of(DefaultVersionRepository.class));
     quotes = new OrderQuotes(settings, deployments, funds, client, reads, clock);
     orders =
         new OrderRelay(
@@ -133,6 +134,7 @@ final class TestRelayer implements AutoCloseable {
   private static TestRepositories emptied(TestRepositories database) {
     database.migrateTo("latest");
     database.execute("DELETE FROM relay; DELETE FROM onchain_order; DELETE FROM scanned_block");
+    database.execute("DELETE FROM default_version");
     return database;
   }
 

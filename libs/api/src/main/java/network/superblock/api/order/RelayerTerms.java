@@ -10,7 +10,7 @@ import network.superblock.ethereum.Address;
  *
  * @param address gets the fees, and so must be the {@code relayer} of an order
  * @param orders the spender of an order that names none: the oldest version of the contract {@code
- *     Orders} that is deployed
+ *     Orders} that was deployed when the relayer first started
  * @param spenders every version of {@code Orders} that the relayer serves where it is deployed,
  *     oldest first
  * @param chains the chain IDs of the rollups on which the relayer pays for gas
