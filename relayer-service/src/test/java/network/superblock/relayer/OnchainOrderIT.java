@@ -357,6 +357,8 @@ class OnchainOrderIT {
     var paid = open(order(STRANGER, FEE, FEE));
     var ether = NODE.balance(REFUND_KEY).amount();
     work();
+    // At a base fee of 1 gwei, the budget pays for only some of the ten refunds.
+    NODE.call("anvil_setNextBlockBaseFeePerGas", "0x3b9aca00");
 
     pass(LIFETIME.plusSeconds(5));
     for (var round = 0; round < 3; round++) {
@@ -426,6 +428,17 @@ class OnchainOrderIT {
     pass(LIFETIME.plusSeconds(5));
     pass(Duration.ofSeconds(1));
     assertThat(statusOf(others)).isEqualTo(Status.REFUNDED);
+  }
+
+  @Test
+  void theRefundFeeFollowsTheBaseFeeBelowTheTipThatAnvilSuggests() {
+    NODE.call("anvil_setNextBlockBaseFeePerGas", "0x3e8");
+    NODE.call("evm_mine");
+
+    var quote =
+        quote(new UnsignedOrder(A, USER, Address.ZERO, AMOUNT, APP, Bytes.EMPTY, null).asOnchain());
+
+    assertThat(quote.refundFee()).isEqualTo(BigInteger.valueOf(2 * 1_000 * RefundCost.MAX_GAS));
   }
 
   @Test

@@ -140,10 +140,19 @@ public final class OrderReads {
 
   /** Returns the current prices on top of a block. */
   public Prices pricesAfter(ChainId chain, Header head) {
-    var tip = new Wei(quantity(nodes.call(chain, "eth_maxPriorityFeePerGas")));
+    var suggested = new Wei(quantity(nodes.call(chain, "eth_maxPriorityFeePerGas")));
+    var tip =
+        suggested.compareTo(head.baseFee()) > 0 && isAnvil(chain) ? head.baseFee() : suggested;
     var l1Fee =
         unlessRefused(() -> read(chain, L1_FEE_ORACLE, L1_FEE_OF_REFUND)).orElse(Bytes.EMPTY);
     return new Prices(head.baseFee(), tip, new Wei(new BigInteger(1, l1Fee.toArray())));
+  }
+
+  /** Anvil mines any tip, but suggests at least 1 gwei however low its base fee has fallen. */
+  private boolean isAnvil(ChainId chain) {
+    return unlessRefused(() -> nodes.call(chain, "web3_clientVersion").asString(""))
+        .filter(name -> name.startsWith("anvil"))
+        .isPresent();
   }
 
   /** Estimates a call's gas. Returns empty if the call fails, or needs more than {@code limit}. */
