@@ -367,10 +367,12 @@ public final class OrderRelay {
     if (!authorized.hasTokenPermit() || !prepared.wouldCommit()) {
       return prepared;
     }
-    var raised = OrderXts.withHigherTip(calls, prepared);
+    // If another order executes the token permit first, this one uses less gas than simulated, and
+    // its tips could fall below the rollup's minimum. An xT from a quote has higher tips anyway.
     return Optional.ofNullable(prepared.quote())
-        .flatMap(quote -> fromQuote(relay, authorized, raised.withQuote(quote)))
-        .orElseGet(() -> prepare(relay, raised));
+        .flatMap(quote -> fromQuote(relay, authorized, calls.withQuote(quote)))
+        .filter(PreparedXt::reusesQuote)
+        .orElseGet(() -> xts.withHigherTip(prepared));
   }
 
   /**

@@ -6,20 +6,27 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.PreparedXt.PreparedLeg;
+import network.superblock.api.xt.PreparedXt.PreparedTransaction;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.client.XtSigner;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.XtRequest;
 
 /** Turns orders into xTs that the relayer's keys sign and pay for. Thread-safe. */
 final class OrderXts {
 
+  private final Address mailbox;
   private final XtSigner signer;
 
   OrderXts(RelayerProperties settings, InstantSource clock) {
+    this.mailbox = settings.mailbox();
     this.signer =
         new XtSigner(settings.mailbox(), settings.signingKeys(), clock)
             .withMaxFee(new Wei(settings.maxCost()));
@@ -36,22 +43,54 @@ final class OrderXts {
   }
 
   /**
-   * Returns an order's calls with the tip per gas raised by a third. This is for orders that carry
-   * a token permit: if another order executes the permit first, this one uses less gas than
-   * simulated, and its total tip could fall below the rollup's minimum.
+   * Returns an order's xT with a tip per gas that is a third higher on its own rollup. The queue
+   * cannot do that, because it gives a named tip to all rollups, whose costs may be far lower.
    */
-  static UnsignedXt withHigherTip(UnsignedXt calls, PreparedXt prepared) {
-    var home = calls.legs().getFirst();
-    var call = home.calls().getFirst();
-    var tip =
-        requireNonNull(prepared.legs()).getFirst().transactions().getFirst().maxPriorityFeePerGas();
-    var raised =
-        new UnsignedCall(
-            call.from(), call.to(), null, call.data(), null, null, tip + Math.ceilDiv(tip, 3));
-    return new UnsignedXt(
-        List.of(new UnsignedLeg(home.chainId(), List.of(raised))),
-        calls.deadline(),
-        calls.serveFrom());
+  PreparedXt withHigherTip(PreparedXt prepared) {
+    var legs = requireNonNull(prepared.legs());
+    var named = requireNonNull(prepared.binding());
+    var order = legs.getFirst().transactions().getLast();
+    var parts =
+        legs.stream()
+            .flatMap(leg -> leg.transactions().stream())
+            .map(it ->
+                unbound(it, it.equals(order) ? Math.ceilDiv(it.maxPriorityFeePerGas(), 3) : 0))
+            .toList();
+    var deadline = Instant.ofEpochSecond(named.deadline());
+    var binding = XtBinding.of(new NetworkId(named.networkId()), deadline, parts);
+    return new PreparedXt(
+        true,
+        null,
+        new PreparedXt.Binding(named.networkId(), binding.hash(), named.deadline()),
+        legs.stream().map(leg -> bound(leg, parts, binding)).toList(),
+        prepared.unsafeAlone(),
+        prepared.quote(),
+        prepared.reused());
+  }
+
+  private static XtBinding.Unsigned unbound(PreparedTransaction it, long raise) {
+    var body =
+        Transaction.call(
+            it.nonce(),
+            requireNonNull(it.gas()),
+            Wei.of(it.maxFeePerGas() + raise),
+            Wei.of(it.maxPriorityFeePerGas() + raise),
+            Address.fromHex(requireNonNull(it.to())),
+            it.data());
+    return new XtBinding.Unsigned(it.chainId(), Address.fromHex(it.from()), body);
+  }
+
+  private PreparedLeg bound(PreparedLeg leg, List<XtBinding.Unsigned> parts, XtBinding binding) {
+    var transactions =
+        parts.stream()
+            .filter(it -> it.chain().equals(leg.chainId()))
+            .map(it ->
+                PreparedTransaction.of(
+                    it.chain(),
+                    it.sender(),
+                    binding.attachTo(it.body(), mailbox),
+                    PreparedXt.Format.STANDARD));
+    return new PreparedLeg(leg.chainId(), transactions.toList(), leg.results());
   }
 
   XtRequest sign(UnsignedXt calls, PreparedXt prepared) {

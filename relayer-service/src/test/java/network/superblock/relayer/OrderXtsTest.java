@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
@@ -33,6 +34,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
@@ -60,6 +62,18 @@ class OrderXtsTest {
         .hasMessageContaining("may cost");
   }
 
+  @Test
+  void aHigherTipAppliesOnlyOnTheOrdersOwnRollup() {
+    var calls = xts.calls(Samples.authorized(SIGNED), SENDER, DEADLINE);
+
+    var xt = xts.sign(calls, xts.withHigherTip(prepared(calls, 100, 30, List.of())));
+
+    assertThat(Stream.of(A, B))
+        .extracting(
+            chain -> TransactionDecoder.tipOf(xt.transactionsOn(chain).getLast(), Wei.of(70)))
+        .containsExactly(Wei.of(40), Wei.of(30));
+  }
+
   /** Signs a response in which each transaction has 500,000 gas at this price. */
   private XtRequest sign(SignedOrder order, long feeCap, List<TransactionPosition> unsafeAlone) {
     var calls = xts.calls(Samples.authorized(order), SENDER, DEADLINE);
@@ -68,6 +82,11 @@ class OrderXtsTest {
 
   /** Responds as the queue does for an app that calls B. */
   static PreparedXt prepared(UnsignedXt calls, long feeCap, List<TransactionPosition> unsafeAlone) {
+    return prepared(calls, feeCap, 0, unsafeAlone);
+  }
+
+  private static PreparedXt prepared(
+      UnsignedXt calls, long feeCap, long tip, List<TransactionPosition> unsafeAlone) {
     var sender = requireNonNull(calls.serveFrom());
     var deadline =
         Instant.ofEpochSecond(
@@ -92,7 +111,7 @@ class OrderXtsTest {
                 prepared.size(),
                 500_000,
                 Wei.of(feeCap),
-                Wei.ZERO,
+                Wei.of(tip),
                 Optional.ofNullable(call.to()),
                 Wei.ZERO,
                 call.input(),
