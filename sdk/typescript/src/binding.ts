@@ -14,6 +14,7 @@ export type XtTransaction = {
   gas: bigint;
   maxFeePerGas: bigint;
   maxPriorityFeePerGas: bigint;
+  authorizationList?: Schemas['SignedAuthorization'][];
 };
 
 /** An xT's binding. Its deadline is in Unix seconds. */
@@ -47,8 +48,12 @@ export function bound(transaction: XtTransaction, binding: Binding, mailbox: Add
   return { ...body(transaction), accessList: [{ address: mailbox, storageKeys }] };
 }
 
-function body({ chainId, to, data, value, nonce, gas, maxFeePerGas, maxPriorityFeePerGas }: XtTransaction) {
-  return { type: 'eip1559', chainId, to, data, value, nonce, gas, maxFeePerGas, maxPriorityFeePerGas } as const;
+function body(transaction: XtTransaction) {
+  const { chainId, to, data, value, nonce, gas, maxFeePerGas, maxPriorityFeePerGas, authorizationList } = transaction;
+  const fields = { chainId, to, data, value, nonce, gas, maxFeePerGas, maxPriorityFeePerGas };
+  return authorizationList?.length
+    ? { ...fields, type: 'eip7702', authorizationList } as const
+    : { ...fields, type: 'eip1559' } as const;
 }
 
 function word(number: number): Hex {

@@ -59,6 +59,19 @@ export const amount = rule(
 /** The bound is in the year 2286, so it refuses a time in milliseconds. */
 export const deadline = rule((value) => isWhole(value) && value < 1e10, 'a whole number of Unix seconds');
 
+const signaturePart = rule((value) => /^0x[0-9a-fA-F]{1,64}$/.test(`${value}`), '0x and at most 64 hex digits');
+
+/** Checks a result of viem's `signAuthorization`, in which `v` repeats `yParity`. */
+export const authorization = fields({
+  chainId: count,
+  address,
+  nonce: count,
+  yParity: rule((value) => value === 0 || value === 1, '0 or 1'),
+  v: optional(amount),
+  r: signaturePart,
+  s: signaturePart,
+});
+
 export const timeoutFields = {
   timeout: optional(rule((value) => typeof value === 'number' && value >= 0, 'a number of milliseconds')),
   signal: optional(rule((value) => typeof (value as AbortSignal | null)?.aborted === 'boolean', 'an AbortSignal')),

@@ -1,7 +1,7 @@
 import {
   type Abi, type Address, BaseError, type Calls, type Client, type Hash, type Hex, type LocalAccount, type Narrow,
-  type AbiStateMutability, type MulticallResults, decodeFunctionData, decodeFunctionResult, encodeFunctionData,
-  formatEther, getAddress, isAddressEqual, parseEther, size, slice,
+  type AbiStateMutability, type MulticallResults, type SignedAuthorization, decodeFunctionData, decodeFunctionResult,
+  encodeFunctionData, formatEther, getAddress, isAddressEqual, pad, parseEther, size, slice,
 } from 'viem';
 import { type Binding, type XtTransaction, bindingHash, bound } from './binding.js';
 import { BadResponseError, InvalidInputError, UnsafeAloneError, XtFailedError } from './errors.js';
@@ -39,6 +39,11 @@ export type CallOptions = {
    * transactions without a tip of their own, including the added ones, get at least the lowest that you set.
    */
   maxPriorityFeePerGas?: bigint;
+  /**
+   * Results of viem's `signAuthorization` (EIP-7702), which apply before the call. If the sender signs one for its own
+   * account, its nonce is the transaction's plus one, as with `executor: 'self'`.
+   */
+  authorizationList?: readonly SignedAuthorization[];
 };
 
 export type PrepareXtParameters<calls extends readonly unknown[] = readonly unknown[]> = {
@@ -103,7 +108,8 @@ export type Signers = {
   allowUnsafeAlone?: boolean;
 };
 
-type OwnCall = CallOptions & { chainId: number; from: Address; to?: Address; data: Hex; value: bigint };
+type OwnCall = Omit<CallOptions, 'authorizationList'>
+  & Pick<XtTransaction, 'chainId' | 'from' | 'to' | 'data' | 'value' | 'authorizationList'>;
 type PreparedLeg = Schemas['PreparedXt.PreparedLeg'];
 
 const callFields = check.fields({
@@ -119,6 +125,7 @@ const callFields = check.fields({
   gas: check.optional(check.amount),
   nonce: check.optional(check.count),
   maxPriorityFeePerGas: check.optional(check.amount),
+  authorizationList: check.optional(check.listOf(check.authorization)),
 });
 
 const checkCall: check.Check = (given, field) => {
@@ -203,7 +210,6 @@ async function prepare<calls extends readonly unknown[]>(
       results: proposed.flatMap((leg) => leg.results),
     };
     await checkBinding(network, prepared);
-    prepared = withOneTip(prepared, all.flat());
   } catch (error) {
     throw error instanceof BadResponseError ? error : differs('it cannot be read');
   }
@@ -367,14 +373,19 @@ function ownCall(client: Client, call: any, index: number): OwnCall {
   if (!chainId || !from) throw new BaseError('A call needs a chainId and a sender, from itself or from the client.');
   const data = check.calldataOf(call, `calls[${index}].`) + (call.dataSuffix?.slice(2) ?? '');
   const { gas, nonce, maxPriorityFeePerGas } = call;
+  const given: CallOptions['authorizationList'] = call.authorizationList;
+  const authorizationList = given?.map(({ chainId, address, nonce, yParity, r, s }) => (
+    { chainId, address, nonce, yParity: yParity as number, r: pad(r), s: pad(s) }
+  ));
   return {
     chainId, from, to, data: data as Hex, value: BigInt(value), gas: gas && BigInt(gas), nonce, maxPriorityFeePerGas,
+    ...(authorizationList?.length ? { authorizationList } : {}),
   };
 }
 
-function asJson({ from, to, data, value, nonce, gas, maxPriorityFeePerGas: tip }: OwnCall) {
+function asJson({ from, to, data, value, nonce, gas, maxPriorityFeePerGas: tip, authorizationList }: OwnCall) {
   const number = (amount?: bigint) => (amount === undefined ? undefined : Number(amount));
-  return { from, to, data, value, nonce, gas: number(gas), maxPriorityFeePerGas: number(tip) };
+  return { from, to, data, value, nonce, gas: number(gas), maxPriorityFeePerGas: number(tip), authorizationList };
 }
 
 /**
@@ -434,22 +445,6 @@ function completed(call: OwnCall, response: Schemas['PreparedXt.PreparedTransact
     maxFeePerGas: BigInt(whole(response.maxFeePerGas)),
     maxPriorityFeePerGas: BigInt(whole(response.maxPriorityFeePerGas)),
   };
-}
-
-/** Gives the lowest tip that the user has set to each transaction without one, because an xT ranks by its lowest. */
-function withOneTip(prepared: PreparedXt, calls: OwnCall[]): PreparedXt {
-  const tips = calls.map(({ maxPriorityFeePerGas: tip }) => (tip === undefined ? undefined : BigInt(tip)));
-  const chosen = tips.filter((tip) => tip !== undefined);
-  if (chosen.length === 0) return prepared;
-  const tip = chosen.reduce((lowest, each) => (each < lowest ? each : lowest));
-  const transactions = prepared.transactions.map((each, index) => {
-    const raise = tip - each.maxPriorityFeePerGas;
-    if (tips[index] !== undefined || raise <= 0n) return each;
-    return { ...each, maxPriorityFeePerGas: tip, maxFeePerGas: each.maxFeePerGas + raise };
-  });
-  const { networkId, deadline } = prepared.binding;
-  const hash = bindingHash(networkId, deadline, transactions);
-  return { ...prepared, transactions, binding: { networkId, deadline, hash } };
 }
 
 /**

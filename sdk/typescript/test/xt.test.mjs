@@ -59,15 +59,22 @@ test('sendXt signs the call and the added leg, bound to its own mailbox', async 
   for (const { accessList } of sent) assert.deepEqual(accessList, [entry]);
 });
 
-test("a call's tip applies to the whole xT, within maxFee", async (t) => {
-  const { client, signed } = await start(t, { 'xts/prepare': preparing(), xts: () => ({ xtId: id(1) }) });
-  const bid = [calls[0], { ...calls[0], maxPriorityFeePerGas: 10n }, { ...calls[0], maxPriorityFeePerGas: 15n }];
+test('sendXt signs and binds an authorization, and nothing if the network drops it', async (t) => {
+  const authorization = await account.signAuthorization({ address: app, chainId: A, nonce: 4 });
+  const delegating = [{ ...calls[0], authorizationList: [authorization] }];
+  const { client, sentTo } = await start(t, { 'xts/prepare': preparing(), xts: () => ({ xtId: id(1) }) });
 
-  await client.sendXt({ calls: bid });
+  await client.sendXt({ calls: delegating });
 
-  assert.deepEqual(signed.map((each) => [each.maxPriorityFeePerGas, each.maxFeePerGas]),
-    [[10n, 29n], [10n, 20n], [15n, 20n], [10n, 29n]]);
-  await assert.rejects(client.sendXt({ calls: bid, maxFee: 8_000_000n }), /maxFee allows/);
+  const { v: _, ...entry } = authorization;
+  assert.deepEqual(sentTo('xts/prepare')[0].body.legs[0].calls[0].authorizationList, [entry]);
+  const sent = sentTo('xts')[0].body.transactions.map(({ rawTransactions: [raw] }) => parseTransaction(raw));
+  assert.deepEqual(sent.map(({ type }) => type), ['eip7702', 'eip1559']);
+  assert.deepEqual(sent[0].authorizationList, [authorization]);
+
+  const dropping = await start(t, { 'xts/prepare': preparing(own({ authorizationList: undefined })) });
+  await assert.rejects(dropping.client.sendXt({ calls: delegating }), /binding belongs to other transactions/);
+  assert.deepEqual(dropping.signed, []);
 });
 
 test('quoteXt decodes each result in the order of the calls, and prices every leg', async (t) => {

@@ -116,7 +116,8 @@ record OrderSimulation(
             last.gasLimit(),
             last.maxFeePerGas() - last.maxPriorityFeePerGas() + tip,
             tip,
-            last.accessList());
+            last.accessList(),
+            last.authorizationList());
     return new PreparedLeg(leg.chainId(), List.of(alone), List.of(result));
   }
 

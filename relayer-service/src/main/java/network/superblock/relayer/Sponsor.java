@@ -2,6 +2,7 @@ package network.superblock.relayer;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
+import static network.superblock.service.jsonrpc.JsonRpcMethods.parsed;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
@@ -156,8 +157,8 @@ final class Sponsor {
   }
 
   private UnsignedXt xtOf(ChainId home, UnsignedCall call) {
-    return new UnsignedXt(
-        List.of(new UnsignedLeg(home, List.of(call))), null, keys.addresses().getFirst());
+    var legs = List.of(new UnsignedLeg(home, List.of(call)));
+    return parsed(() -> new UnsignedXt(legs, null, keys.addresses().getFirst()));
   }
 
   /** Returns the valid gas limits of a sponsored transaction with these simulated legs. */
@@ -165,7 +166,10 @@ final class Sponsor {
     return SponsoredTxGas.of(legs, sponsored.maxRemoteGas());
   }
 
-  /** Returns whether the sponsor would take a transaction of this type, recipient and gas limit. */
+  /**
+   * Returns whether the sponsor would take a transaction with this access list, recipient and gas
+   * limit.
+   */
   boolean covers(Transaction body) {
     return SponsoredTxForm.mayBeSponsored(body, mailbox)
         && sponsored.covers(body.recipient(), mailbox)
@@ -176,7 +180,7 @@ final class Sponsor {
   void requireSponsored(Transaction body) {
     if (!SponsoredTxForm.mayBeSponsored(body, mailbox)) {
       throw JsonRpcException.refused(
-          "a transaction can be sponsored only with type 0, 1 or 2, and without the mailbox in its access list");
+          "a transaction with the mailbox in its access list cannot be sponsored");
     }
     if (!sponsored.covers(body.recipient(), mailbox)) {
       throw JsonRpcException.refused(
@@ -200,7 +204,7 @@ final class Sponsor {
     var key =
         keys.take(Borrower.of(relay), Map.of(home, KeyFunds.ANY_ETHER)).orElseThrow(Sponsor::noKey);
     try {
-      var calls = around(home, sponsoredTx, key.address());
+      var calls = parsed(() -> around(home, sponsoredTx, key.address()));
       var quote = estimates.take(relay.caller(), home, calls.legs().getFirst().calls().getLast());
       var prepared =
           prepare(relay.caller(), calls.withQuote(quote.orElse(null)))
@@ -262,13 +266,14 @@ final class Sponsor {
             UnsignedCall.of(
                 key, CallRouterContract.address(mailbox), CallRouterContract.serve(List.of())),
             new UnsignedCall(
-                sponsoredTx.sender(),
-                body.recipient().orElse(null),
-                body.value().amount().toString(),
-                body.data(),
-                body.gasLimit() + XtBinding.ENTRY_GAS,
-                null,
-                null));
+                    sponsoredTx.sender(),
+                    body.recipient().orElse(null),
+                    body.value().amount().toString(),
+                    body.data(),
+                    body.gasLimit() + XtBinding.ENTRY_GAS,
+                    body.nonce(),
+                    null)
+                .withAuthorizations(body.authorizations()));
     return new UnsignedXt(List.of(new UnsignedLeg(home, calls)), null, key);
   }
 

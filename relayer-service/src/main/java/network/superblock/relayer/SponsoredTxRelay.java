@@ -3,8 +3,10 @@ package network.superblock.relayer;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import network.superblock.client.ApiException;
@@ -111,18 +113,30 @@ final class SponsoredTxRelay {
   long pendingNonce(ChainId chain, Address account, LongSupplier ofNode) {
     // Look at the held transactions before the node's pending nonce, so that a transaction
     // forwarded to the mempool in between is not missed.
-    var mayHold = !outbox.hasLoaded() || !outbox.heldBy(chain, account).isEmpty();
+    var hasLoaded = outbox.hasLoaded();
+    var held = outbox.heldBy(chain, account);
     var next = ofNode.getAsLong();
-    if (!mayHold) {
+    if (hasLoaded && held.isEmpty()) {
       return next;
     }
-    var taken =
-        sponsor.limited(
-            () -> ReadPool.run(table.transactionNonces(chain, account, next)).toStream().toList());
+    var taken = sponsor.limited(() -> takenNonces(chain, account, next, held));
     return LongStream.iterate(next, it -> it + 1)
         .filter(it -> !taken.contains(it))
         .findFirst()
         .orElseThrow();
+  }
+
+  /** Lists an account's nonces from {@code first} on that the relayer knows to be taken. */
+  private Set<Long> takenNonces(ChainId chain, Address account, long first, List<Relay> held) {
+    var taken = new HashSet<Long>();
+    ReadPool.run(table.transactionNonces(chain, account, first)).toStream().forEach(taken::add);
+    for (var relay : held) {
+      // A transaction's own EIP-7702 authorizations use the nonces that follow it.
+      if (!taken.contains(relay.request().nonce().longValue() + 1)) {
+        stored(relay).ifPresent(signed -> signed.senderNonces(chain).forEach(taken::add));
+      }
+    }
+    return taken;
   }
 
   /** Applies an event to a stored transaction, and runs the effect that follows. */
@@ -150,9 +164,10 @@ final class SponsoredTxRelay {
     var account = nodes.stateOf(chain, signed.sender());
     var gap = signed.nonce() - account.nonce();
     var alone = gap < 0 ? LocalOutcome.SUCCEEDS : nodes.run(chain, signed);
+    // Behind a nonce gap, the node skips the sender's own authorization, so its code has not run.
     var mayCross =
         alone.needsXt()
-            || (alone == LocalOutcome.FAILS
+            || ((alone == LocalOutcome.FAILS || !signed.body().authorizations().isEmpty())
                 && gap > 0
                 && caller.maySubmit()
                 && sponsor.covers(signed.body()));
@@ -203,7 +218,7 @@ final class SponsoredTxRelay {
     // Never sponsor the same transaction twice, because wallets rebroadcast even cancelled ones.
     if (account.isEmpty() || isKnown(relay)) {
       if (account.isPresent()) {
-        requireNoCatch(relay.request().chain(), signed);
+        requireNoEffectAlone(relay.request().chain(), signed);
       }
       nodes.sendToMempool(relay.request().chain(), signed);
       remember(relay);
@@ -307,16 +322,20 @@ final class SponsoredTxRelay {
     }
   }
 
-  /** Rejects a transaction that would succeed in the mempool without its cross-rollup call. */
-  private void requireNoCatch(ChainId chain, SignedTransaction signed) {
+  /**
+   * Rejects a transaction that would take effect in the mempool without its cross-rollup call. An
+   * EIP-7702 delegation does so even if the call reverts.
+   */
+  private void requireNoEffectAlone(ChainId chain, SignedTransaction signed) {
+    var alone = nodes.run(chain, signed);
     require(
-        nodes.run(chain, signed) != LocalOutcome.CATCHES,
-        "this transaction got no xT, and would succeed without its cross-rollup call; replace or cancel it");
+        signed.body().authorizations().isEmpty() ? alone != LocalOutcome.CATCHES : !alone.needsXt(),
+        "this transaction got no xT, and would take effect without its cross-rollup call; replace or cancel it");
   }
 
   private void forward(Relay relay, SignedTransaction signed) {
     try {
-      requireNoCatch(relay.request().chain(), signed);
+      requireNoEffectAlone(relay.request().chain(), signed);
       nodes.sendToMempool(relay.request().chain(), signed);
       var _ = outbox.advance(relay, new RelayEvent.Forwarded());
     } catch (JsonRpcException e) {

@@ -183,13 +183,14 @@ public final class WalletRpc {
   private static UnsignedCall callOf(JsonNode call) {
     Function<String, Optional<String>> field = name -> call.path(name).stringValueOpt();
     return new UnsignedCall(
-        field.apply("from").map(Address::fromHex).orElse(Address.ZERO),
-        field.apply("to").map(Address::fromHex).orElse(null),
-        field.apply("value").orElse(null),
-        field.apply("input").or(() -> field.apply("data")).map(Bytes::fromHex).orElse(null),
-        null,
-        null,
-        null);
+            field.apply("from").map(Address::fromHex).orElse(Address.ZERO),
+            field.apply("to").map(Address::fromHex).orElse(null),
+            field.apply("value").orElse(null),
+            field.apply("input").or(() -> field.apply("data")).map(Bytes::fromHex).orElse(null),
+            null,
+            null,
+            null)
+        .withAuthorizations(TransactionJson.authorizationsOf(call));
   }
 
   private static JsonNode resultOf(List<PreparedLeg> legs) {

@@ -18,6 +18,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
@@ -209,6 +210,63 @@ class WalletRpcIT {
     relayer.report(hash, StatusName.BROKEN);
     relayer.follow(Duration.ZERO);
     assertThat(network.mempool).hasSize(1);
+  }
+
+  @Test
+  void aDelegatingTransactionTakesTwoNoncesAndNeverGoesToTheMempoolWithoutItsXt() {
+    var transaction = delegating(crossing(50, 0, 10));
+    var hash = send(transaction);
+    assertThat(
+            requireNonNull(network.lastCalls.get())
+                .legs()
+                .getFirst()
+                .calls()
+                .getLast()
+                .authorizations())
+        .isEqualTo(transaction.body().authorizations());
+    assertThat(pendingNonce(50)).isEqualTo("0x2");
+    assertThat(call("eth_getTransactionByHash", hash).at("/authorizationList/0/nonce").asString())
+        .isEqualTo("0x1");
+
+    relayer.report(hash, StatusName.COMMITTED);
+    relayer.report(hash, StatusName.BROKEN);
+    relayer.follow(Duration.ZERO);
+    relayer.follow(Duration.ofHours(2));
+
+    assertThatThrownBy(() -> send(transaction)).hasMessageContaining("replace or cancel");
+    assertThat(network.mempool).isEmpty();
+  }
+
+  @Test
+  void aDelegatingTransactionBehindAGapIsJudgedOnlyWhenItsNonceIsNext() {
+    send(delegating(transaction(50, 1, 10, GAS, "0x01")));
+    assertThat(network.mempool).isEmpty();
+
+    network.nonce = 1;
+    relayer.follow(Duration.ofSeconds(2));
+    assertThat(network.mempool).hasSize(1);
+  }
+
+  @Test
+  void aMalformedAuthorizationIsRefusedWithItsField() {
+    var entry = Map.of("chainId", "0x1", "address", Samples.APP, "nonce", "0x0");
+    var call =
+        Map.of(
+            "to",
+            Samples.APP,
+            "data",
+            ScriptedNetwork.CROSSING,
+            "authorizationList",
+            List.of(entry));
+
+    assertThatThrownBy(() -> call("eth_estimateGas", call)).hasMessageContaining("yParity");
+  }
+
+  /** Adds the authorization of user 50 to one of that user's transactions. */
+  private static SignedTransaction delegating(SignedTransaction plain) {
+    var key = SigningKey.fromHex(Samples.key(50));
+    var own = Authorization.sign(Samples.A, Samples.APP, plain.nonce() + 1, key);
+    return SignedTransaction.sign(plain.body().withAuthorizations(List.of(own)), key, Samples.A);
   }
 
   @Test

@@ -18,6 +18,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
@@ -167,13 +168,26 @@ class BundleSimulatorIT {
           .containsExactly(false, true);
     }
 
-    private SignedLeg wrapped(long nonce) {
-      var call = Transaction.call(nonce, 30_000, FEE, FEE, POOR.address(), Bytes.EMPTY);
+    @Test
+    void aSponsoredTxFollowsTheNonceOfAnAuthorizationInTheDraft() {
+      var next = rollup.client().simulation(block).nonce(ALICE.address());
+      var own = Authorization.sign(rollup.chain(), POOR.address(), next + 1, ALICE);
+      var draft = List.of(wrapped(next, own));
+
+      assertThat(
+              ran(run(block, draft, List.of(wrapped(next + 1), wrapped(next + 2))).orElseThrow()))
+          .containsExactly(false, true);
+    }
+
+    private SignedLeg wrapped(long nonce, Authorization... authorizations) {
+      var call = Transaction.call(nonce, 60_000, FEE, FEE, POOR.address(), Bytes.EMPTY);
       var bound = new XtBinding(Hash32.ZERO, Instant.EPOCH).attachTo(call, rollup.mailbox());
       return leg(
           List.of(),
           SignedTransaction.sign(bound, BOB, rollup.chain()).raw(),
-          sign(ALICE, call, Wei.ZERO));
+          SignedTransaction.sign(
+                  call.withAuthorizations(List.of(authorizations)), ALICE, rollup.chain())
+              .raw());
     }
 
     private static List<Boolean> ran(List<SimulatedLeg> responses) {

@@ -13,6 +13,7 @@ import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ import network.superblock.contracts.TokenContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.CoordinatorCost;
@@ -48,6 +50,7 @@ import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.TestNetwork;
@@ -252,6 +255,101 @@ class PreparationIT {
     onA.knowsSenders(1, Long.MAX_VALUE);
     onA.gives("eth_getTransactionCount", "\"0x4\"");
     assertThat(firstOfLeg(prepare(own), 0).nonce()).isEqualTo(4);
+  }
+
+  @Test
+  void oneNamedTipCountsForAllTransactionsThatNameNone() {
+    crosses(USED);
+    var bid = 1_000_000_000L;
+    var data = TokenContract.transfer(APP, BigInteger.ONE);
+    LongFunction<UnsignedCall> bidding =
+        tip -> new UnsignedCall(wallet.address(), APP, null, data, null, null, tip);
+    var calls = UnsignedXt.of(A, bidding.apply(bid));
+
+    var simulated = prepare(calls);
+    var quoted = prepare(calls.withQuote(simulated.quote()));
+
+    assertThat(quoted.reusesQuote()).isTrue();
+    for (var prepared : List.of(simulated, quoted)) {
+      assertThat(firstOfLeg(prepared, 1).maxPriorityFeePerGas()).isEqualTo(bid);
+      assertThat(firstOfLeg(prepared, 1).maxFeePerGas()).isEqualTo(2 * BASE_FEE + bid);
+    }
+    register();
+    var mixed = prepare(request(List.of(bidding.apply(2 * bid), call), bidding.apply(bid)));
+    assertThat(requireNonNull(mixed.legs()).getFirst().transactions())
+        .extracting(PreparedTransaction::maxPriorityFeePerGas)
+        .containsExactly(2 * bid, bid);
+  }
+
+  @Test
+  void anAuthorizationIsSimulatedAndSignedAndUsesUpANonce() {
+    var user = new Wallet(715);
+    var plain = swap(user, 1).legs().getFirst().calls().getFirst();
+    var own = List.of(Authorization.sign(A, APP, 1, user.key()));
+    var calls = request(List.of(plain.withAuthorizations(own)), plain);
+    onA.measures(query ->
+        query.calls().getFirst().authorizations().equals(own)
+            ? using(USED, query.size())
+            : REVERTED);
+
+    var prepared = prepare(calls);
+
+    assertThat(noncesOf(prepare(request(List.of(plain.withAuthorizations(own), plain), plain))))
+        .containsExactly(0L, 2L, 0L);
+    var signer = new XtSigner(TestNetwork.MAILBOX, List.of(user.key()), scene.network.clock());
+    var xt = signer.allowingUnsafeAlone().sign(calls, prepared);
+    assertThat(xt.transactionsOn(A).getFirst().get(0)).isEqualTo((byte) 4);
+    assertQueued(scene.client, xt);
+    assertThat(scene.client.xts().nonces(A, user.address(), 0)).containsExactly(0L, 1L);
+  }
+
+  @Test
+  void anAuthorizationThatTheRollupWouldSkipIsRefused() {
+    var plain = swap(wallet, 1).legs().getFirst().calls().getFirst();
+    var other = new Wallet(716);
+    Function<Authorization, UnsignedCall> with = it -> plain.withAuthorizations(List.of(it));
+
+    var sameNonce = prepare(with.apply(Authorization.sign(A, APP, 0, wallet.key())));
+    var ahead = prepare(with.apply(Authorization.sign(A, APP, 1, other.key())));
+
+    assertThat(requireNonNull(sameNonce.reason()).detail()).contains("sign it with nonce 1");
+    assertThat(requireNonNull(ahead.reason()).detail())
+        .contains(other.address().toString(), "sign it with nonce 0");
+    assertThat(prepare(with.apply(Authorization.sign(A, APP, 0, other.key()))).wouldCommit())
+        .isTrue();
+    var forB = with.apply(Authorization.sign(B, APP, 1, wallet.key()));
+    var response = prepareJson(ApiJson.MAPPER.writeValueAsString(forB), "");
+    assertProblem(response, 400, "malformed-body");
+    assertThat(response.as(Problem.class).detail()).contains("not signed for chain " + A);
+  }
+
+  @Test
+  void aSequencerTakesThePreviousReleasesRequestWithoutAuthorizations() {
+    var sent = new AtomicReference<SimulateLegRequest>();
+    onA.measures(query -> {
+      sent.set(query);
+      return using(USED, 1);
+    });
+    prepare(call);
+    var json = SimulationJson.write(requireNonNull(sent.get()));
+
+    assertThat(json.at("/calls/0").asObject().remove("authorizations")).isNotNull();
+
+    assertThat(SimulationJson.request(json)).isEqualTo(sent.get());
+  }
+
+  @Test
+  void aCallWithAnAuthorizationNeitherGetsNorUsesAQuote() {
+    crosses(USED);
+    var quote = requireNonNull(prepare(swap(wallet, 1)).quote());
+    var plain = swap(wallet, 1).legs().getFirst().calls().getFirst();
+    var delegating = plain.withAuthorizations(List.of(Authorization.sign(A, APP, 1, wallet.key())));
+
+    var prepared = prepare(UnsignedXt.of(A, delegating).withQuote(quote));
+
+    assertThat(prepared.wouldCommit()).isTrue();
+    assertThat(prepared.reusesQuote()).isFalse();
+    assertThat(prepared.quote()).isNull();
   }
 
   @Test

@@ -1,18 +1,22 @@
 package network.superblock.relayer.jsonrpc;
 
 import java.math.BigInteger;
+import java.util.List;
 import java.util.function.IntFunction;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.jsonrpc.Quantity;
+import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import org.web3j.rlp.RlpDecoder;
 import org.web3j.rlp.RlpList;
 import org.web3j.rlp.RlpString;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes a signed transaction in the forms of Ethereum's JSON-RPC. */
+/** Writes and reads transactions in the forms of Ethereum's JSON-RPC. */
 public final class TransactionJson {
 
   private TransactionJson() {}
@@ -20,13 +24,46 @@ public final class TransactionJson {
   /** Returns the call object for {@code eth_call}. Omits fees, to skip the base fee check. */
   static ObjectNode callOf(SignedTransaction signed) {
     var body = signed.body();
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("from", signed.sender().toString())
-        .put("to", body.recipient().map(Address::toString).orElse(null))
-        .put("gas", hex(body.gasLimit()))
-        .put("value", hex(body.value().amount()))
-        .put("input", body.data().toString());
+    var call =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("from", signed.sender().toString())
+            .put("to", body.recipient().map(Address::toString).orElse(null))
+            .put("gas", hex(body.gasLimit()))
+            .put("value", hex(body.value().amount()))
+            .put("input", body.data().toString());
+    for (var entry : body.authorizations()) {
+      entry.toJsonRpc().forEach(call.withArrayProperty("authorizationList").addObject()::put);
+    }
+    return call;
+  }
+
+  /**
+   * Reads the EIP-7702 authorizations of a call object.
+   *
+   * @throws IllegalArgumentException if one is malformed or not signed
+   */
+  public static List<Authorization> authorizationsOf(JsonNode call) {
+    return call.path("authorizationList")
+        .valueStream()
+        .map(entry ->
+            new Authorization(
+                numberOf(entry, "chainId", 256),
+                Address.fromHex(entry.path("address").asString("")),
+                numberOf(entry, "nonce", 63).longValue(),
+                numberOf(entry, "yParity", 8).longValue(),
+                numberOf(entry, "r", 256),
+                numberOf(entry, "s", 256)))
+        .toList();
+  }
+
+  private static BigInteger numberOf(JsonNode authorization, String field, int bits) {
+    return Quantity.parse(authorization.path(field).asString(""))
+        .filter(it -> it.bitLength() <= bits)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "an authorization's %s must be a hex number of at most %d bits"
+                    .formatted(field, bits)));
   }
 
   /** Returns the {@code eth_getTransactionByHash} result for a pending transaction. */

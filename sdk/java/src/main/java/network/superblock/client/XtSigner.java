@@ -232,15 +232,16 @@ public final class XtSigner {
   /** Builds a call's transaction. The caller's nonce and gas override the network's. */
   private static Transaction body(UnsignedCall call, PreparedTransaction response) {
     return new Transaction(
-        Transaction.Type.DYNAMIC_FEE,
-        notNegative(requireNonNullElse(call.nonce(), response.nonce()), "nonce"),
-        notNegative(requireNonNullElse(call.gas(), present(response.gas(), "gas")), "gas"),
-        Wei.of(notNegative(response.maxFeePerGas(), "maxFeePerGas")),
-        Wei.of(notNegative(response.maxPriorityFeePerGas(), "maxPriorityFeePerGas")),
-        Optional.ofNullable(call.to()),
-        call.wei(),
-        call.input(),
-        List.of());
+            Transaction.Type.DYNAMIC_FEE,
+            notNegative(requireNonNullElse(call.nonce(), response.nonce()), "nonce"),
+            notNegative(requireNonNullElse(call.gas(), present(response.gas(), "gas")), "gas"),
+            Wei.of(notNegative(response.maxFeePerGas(), "maxFeePerGas")),
+            Wei.of(notNegative(response.maxPriorityFeePerGas(), "maxPriorityFeePerGas")),
+            Optional.ofNullable(call.to()),
+            call.wei(),
+            call.input(),
+            List.of())
+        .withAuthorizations(call.authorizations());
   }
 
   private void checkMailbox(PreparedTransaction response) {

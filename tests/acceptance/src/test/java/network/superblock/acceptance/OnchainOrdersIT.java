@@ -26,12 +26,21 @@ class OnchainOrdersIT {
 
   @Test
   void anyWalletCrossesWithOneOrdinaryTransaction(@TempDir Path folder) throws Exception {
+    run("orders.test.mjs", folder);
+  }
+
+  @Test
+  void aTransactionWithAnAuthorizationCrossesWithoutAnOrder(@TempDir Path folder) throws Exception {
+    run("delegation.test.mjs", folder);
+  }
+
+  private void run(String script, Path folder) throws Exception {
     var mailbox = ChainSetup.ON_ROLLUPS.mailbox();
 
     new SdkScripts(Path.of("src/test/onchain"), folder)
         .run(
             ROOT,
-            "node --test-reporter=spec orders.test.mjs",
+            "node --test-reporter=spec " + script,
             Map.of(
                 "SUPERBLOCK_URL", network.console().url(),
                 "KEY", Accounts.user(7).privateKey(),

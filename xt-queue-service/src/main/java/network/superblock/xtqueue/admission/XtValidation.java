@@ -1,13 +1,17 @@
 package network.superblock.xtqueue.admission;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.BindingCheck;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.xtqueue.domain.mempool.NonceUse;
@@ -19,7 +23,7 @@ public sealed interface XtValidation permits XtValidation.Passed, AdmissionResul
   /**
    * The submission is a well-formed xT, and its signatures cover all of its legs.
    *
-   * @param nonces the nonce of each transaction in order, omitting a sponsored transaction
+   * @param nonces the nonces of each transaction in order, omitting a sponsored transaction
    * @param objection why the xT cannot be admitted now, such as an inactive rollup or a passed
    *     deadline; ignored if the xT is already queued
    */
@@ -35,12 +39,18 @@ public sealed interface XtValidation permits XtValidation.Passed, AdmissionResul
 
     /** Adds the rollups' L1 fees to what each transaction may cost. */
     public Passed pricedBy(AccountStates accounts) {
+      var l1Fees = new HashMap<Map.Entry<Account, Long>, Wei>();
+      for (var leg : legs) {
+        for (var signed : leg.bound()) {
+          l1Fees.put(
+              Map.entry(new Account(leg.chain(), signed.sender()), signed.nonce()),
+              accounts.pricesOf(leg.chain()).l1Fees().atMost(signed));
+        }
+      }
       var priced =
-          legs.stream()
-              .flatMap(leg ->
-                  leg.bound().stream()
-                      .map(it ->
-                          NonceUse.of(leg.chain(), it, accounts.pricesOf(leg.chain()).l1Fees())))
+          nonces.stream()
+              .map(
+                  it -> it.plus(l1Fees.getOrDefault(Map.entry(it.account(), it.nonce()), Wei.ZERO)))
               .toList();
       return new Passed(xt, id, binding, legs, priced, receivedAt, objection);
     }

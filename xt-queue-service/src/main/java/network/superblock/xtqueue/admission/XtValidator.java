@@ -15,7 +15,6 @@ import network.superblock.contracts.CallRouterContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.BindingCheck;
@@ -110,7 +109,7 @@ public final class XtValidator {
       }
       // A sponsored transaction reserves no nonce in the queue, because anyone can wrap it in an xT
       // without its sender's consent.
-      leg.bound().forEach(it -> nonces.add(NonceUse.of(leg.chain(), it, L1Fees.NONE)));
+      leg.bound().forEach(it -> nonces.addAll(NonceUse.of(leg.chain(), it)));
     }
     return new XtValidation.Passed(
         xt, xt.id(), bound.binding(), bound.legs(), nonces, now, objection);

@@ -164,7 +164,12 @@ final class LegPreparation {
    */
   static SimulateLegRequest.Call toSimulate(UnsignedCall call, long gasLimit) {
     return new SimulateLegRequest.Call(
-        call.from(), Optional.ofNullable(call.to()), call.wei(), call.input(), gasLimit);
+        call.from(),
+        Optional.ofNullable(call.to()),
+        call.wei(),
+        call.input(),
+        gasLimit,
+        call.authorizations());
   }
 
   /**

@@ -5,17 +5,20 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
@@ -60,12 +63,36 @@ final class LegPricing {
   private final MeasuredLeg measured;
   private final List<UnsignedCall> calls;
   private final Map<Account, Sender> known;
+  private final long bid;
 
-  /** Starts pricing a leg, given the nonces and the balance of each of its senders. */
-  LegPricing(MeasuredLeg measured, Map<Account, Sender> known) {
+  /**
+   * Starts pricing a leg, given the nonces and the balance of each of its signers.
+   *
+   * @param bid the least tip of a call that names none
+   */
+  LegPricing(MeasuredLeg measured, Map<Account, Sender> known, long bid) {
     this.measured = measured;
     this.calls = measured.leg().calls();
     this.known = known;
+    this.bid = bid;
+  }
+
+  /**
+   * Returns the lowest tip that an xT's calls name, or zero. The other calls get it too, because an
+   * xT ranks by its lowest tip.
+   */
+  static long bidOf(List<MeasuredLeg> legs) {
+    return legs.stream()
+        .flatMap(it -> it.leg().calls().stream())
+        .flatMap(call -> Stream.ofNullable(call.maxPriorityFeePerGas()))
+        .min(Comparator.naturalOrder())
+        .orElse(0L);
+  }
+
+  /** Lists the accounts whose nonces a call uses: its sender, then its authorizations' signers. */
+  static List<Address> signersOf(ChainId chain, UnsignedCall call) {
+    var authorities = call.authorizations().stream().map(it -> it.authorityOn(chain).orElseThrow());
+    return Stream.concat(Stream.of(call.from()), authorities).toList();
   }
 
   /**
@@ -75,8 +102,8 @@ final class LegPricing {
    * @param checksFunds whether the senders must be able to pay for the gas
    */
   Outcome run(boolean checksFunds) {
-    var nonces = nonces();
-    var refusal = LegBudget.checkGasLimits(totalGas()).or(() -> unusable(nonces));
+    var nonces = new ArrayList<Long>();
+    var refusal = LegBudget.checkGasLimits(totalGas()).or(() -> assignNonces(nonces));
     if (refusal.isPresent()) {
       return new Refused(refusal.get());
     }
@@ -117,34 +144,69 @@ final class LegPricing {
     var transactions = new ArrayList<XtBinding.Unsigned>();
     for (var i = 0; i < calls.size(); i++) {
       var call = calls.get(i);
-      var tip = Math.max(requireNonNullElse(call.maxPriorityFeePerGas(), 0L), leastTip);
+      var tip = Math.max(requireNonNullElse(call.maxPriorityFeePerGas(), bid), leastTip);
       var body =
           new Transaction(
-              Transaction.Type.DYNAMIC_FEE,
-              nonces.get(i),
-              gasLimit(i),
-              Wei.of(price(BigInteger.valueOf(2 * baseFee + tip))),
-              Wei.of(tip),
-              Optional.ofNullable(call.to()),
-              call.wei(),
-              call.input(),
-              List.of());
+                  Transaction.Type.DYNAMIC_FEE,
+                  nonces.get(i),
+                  gasLimit(i),
+                  Wei.of(price(BigInteger.valueOf(2 * baseFee + tip))),
+                  Wei.of(tip),
+                  Optional.ofNullable(call.to()),
+                  call.wei(),
+                  call.input(),
+                  List.of())
+              .withAuthorizations(call.authorizations());
       transactions.add(new XtBinding.Unsigned(measured.chain(), call.from(), body));
     }
     return transactions;
   }
 
-  /** Gives each sender its lowest free nonce and those after it, unless a call names its own. */
-  private List<Long> nonces() {
-    var next = new HashMap<Address, Long>();
-    var nonces = new ArrayList<Long>();
-    for (var call : calls) {
-      long free = next.computeIfAbsent(call.from(), this::firstFreeNonce);
-      long nonce = requireNonNullElse(call.nonce(), free);
-      next.put(call.from(), nonce + 1);
-      nonces.add(nonce);
+  /**
+   * Adds each call's nonce to a list: its sender's lowest free one and those after it, unless the
+   * call names its own. Returns a refusal if an account's nonces are not consecutive, or if they
+   * run into those of a waiting xT. Only a sender that names a nonce may replace an xT.
+   */
+  private Optional<VoteRefusal> assignNonces(List<Long> nonces) {
+    var last = new HashMap<Address, Long>();
+    var naming = calls.stream().filter(it -> it.nonce() != null).map(UnsignedCall::from).toList();
+    for (var i = 0; i < calls.size(); i++) {
+      var call = calls.get(i);
+      var signers = signersOf(measured.chain(), call);
+      for (var j = 0; j < signers.size(); j++) {
+        var signer = signers.get(j);
+        var before = last.get(signer);
+        var next = before == null ? firstFreeNonce(signer) : before + 1;
+        long nonce =
+            j == 0
+                ? requireNonNullElse(call.nonce(), next)
+                : call.authorizations().get(j - 1).nonce();
+        if (j > 0 && nonce != next) {
+          return invalid(
+              i,
+              "the authorization of %s has nonce %d, so the rollup would skip it; sign it with nonce %d"
+                  .formatted(signer, nonce, next));
+        }
+        if (before != null && nonce != next) {
+          return invalid(
+              i,
+              "%s follows nonce %d with %d; a leg needs consecutive nonces"
+                  .formatted(signer, before, nonce));
+        }
+        if (!naming.contains(signer) && senderOf(signer).waiting().contains(nonce)) {
+          return invalid(
+              i,
+              ("nonce %d of %s belongs to an xT that waits behind a gap too small for these calls;"
+                      + " cancel that xT, or fill the gap from nonce %d")
+                  .formatted(nonce, signer, firstFreeNonce(signer)));
+        }
+        last.put(signer, nonce);
+        if (j == 0) {
+          nonces.add(nonce);
+        }
+      }
     }
-    return nonces;
+    return Optional.empty();
   }
 
   private long firstFreeNonce(Address address) {
@@ -154,34 +216,6 @@ final class LegPricing {
       free++;
     }
     return free;
-  }
-
-  /**
-   * Returns a refusal if a sender's nonces are not consecutive, or if they run into those of a
-   * waiting xT. Only a sender that names a nonce may replace an xT.
-   */
-  private Optional<VoteRefusal> unusable(List<Long> nonces) {
-    var last = new HashMap<Address, Long>();
-    var naming = calls.stream().filter(it -> it.nonce() != null).map(UnsignedCall::from).toList();
-    for (var i = 0; i < calls.size(); i++) {
-      var sender = calls.get(i).from();
-      long nonce = nonces.get(i);
-      var before = last.put(sender, nonce);
-      if (before != null && nonce != before + 1) {
-        return invalid(
-            i,
-            "%s follows nonce %d with %d; a leg needs consecutive nonces"
-                .formatted(sender, before, nonce));
-      }
-      if (!naming.contains(sender) && senderOf(sender).waiting().contains(nonce)) {
-        return invalid(
-            i,
-            ("nonce %d of %s belongs to an xT that waits behind a gap too small for these calls;"
-                    + " cancel that xT, or fill the gap from nonce %d")
-                .formatted(nonce, sender, firstFreeNonce(sender)));
-      }
-    }
-    return Optional.empty();
   }
 
   /**
@@ -265,7 +299,7 @@ final class LegPricing {
   }
 
   private int signedSize(int index) {
-    return XtPreparer.ENVELOPE + calls.get(index).input().size();
+    return XtPreparer.signedSizeOf(calls.get(index));
   }
 
   private IntStream indexes() {

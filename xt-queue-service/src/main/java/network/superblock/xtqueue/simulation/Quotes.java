@@ -64,7 +64,7 @@ final class Quotes {
     var added = legs.subList(1, legs.size());
     if (xt.legs().size() > 1
         || found.hasViews()
-        || calls.stream().anyMatch(call -> call.to() == null)
+        || calls.stream().anyMatch(call -> call.to() == null || !call.authorizations().isEmpty())
         || home.results().stream().limit(calls.size() - 1).anyMatch(CallResult::usedMailbox)
         || added.stream().anyMatch(leg -> found.callersOf(leg.chain()).isEmpty())
         || added.stream()

@@ -3,6 +3,7 @@ package network.superblock.xtqueue.simulation;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.api.xt.XtQuote;
+import network.superblock.api.xt.XtReason;
 import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
@@ -30,7 +32,6 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.hash.Keccak256;
-import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
@@ -43,6 +44,7 @@ import network.superblock.protocol.scp.MessageChecks;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
+import network.superblock.xtqueue.xt.XtReasons;
 
 /**
  * Adds a leg to a user's unsigned xT for each other rollup that the xT calls. An added leg executes
@@ -197,7 +199,7 @@ final class ServeLegs implements Simulation.Legs {
     var askedMore = false;
     for (var request : missingViews) {
       var peer = request.chain();
-      var hasLeg = given.containsKey(peer) || callers.containsKey(peer);
+      var hasLeg = hasLeg(peer);
       if (signer.isPresent()
           && given.containsKey(requester)
           && (hasLeg || mayAdd(peer))
@@ -259,23 +261,21 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   /** Returns why the simulated xT would abort, with advice if a cross-rollup call is the cause. */
-  Optional<AbortReason> objection(Planner planner) {
-    return planner
-        .objection()
-        .map(reason -> {
-          if (!(reason instanceof AbortReason.VotedDown(var chain, var refusal))) {
-            return reason;
-          }
-          return new AbortReason.VotedDown(
-              chain,
-              new VoteRefusal(
-                  refusal.cause(),
-                  advice(planner, chain, refusal).orElse(refusal.detail()),
-                  refusal.transaction(),
-                  refusal.revertData(),
-                  refusal.missingMessage(),
-                  refusal.missingTip()));
-        });
+  Optional<XtReason> objection(Planner planner) {
+    return planner.objection().map(reason -> withAdvice(planner, reason));
+  }
+
+  private XtReason withAdvice(Planner planner, AbortReason reason) {
+    if (reason instanceof AbortReason.VotedDown(var chain, var refusal)) {
+      var advised = advice(planner, chain, refusal).map(refusal::withDetail).orElse(refusal);
+      return XtReasons.of(new AbortReason.VotedDown(chain, advised));
+    }
+    // If nobody waits for an unserved call, as after a post, all legs succeed.
+    return reason instanceof AbortReason.MailboxMismatch mismatch
+        ? unservedCall(planner)
+            .map(advice -> XtReasons.of(mismatch, advice))
+            .orElseGet(() -> XtReasons.of(reason))
+        : XtReasons.of(reason);
   }
 
   private Optional<String> advice(Planner planner, ChainId chain, VoteRefusal refusal) {
@@ -319,20 +319,50 @@ final class ServeLegs implements Simulation.Legs {
     for (var call : calls.toList()) {
       var from = call.header().source();
       var to = call.header().destination();
+      var cycle = cycleClosedBy(planner, from, to);
       if (waitsThroughOthers(planner, to, from)) {
         return Optional.of(
-            ("chain %s calls chain %s, which waits for a third rollup; calls cannot form a ring,"
-                    + " so return a result and let chain %s go on from there")
-                .formatted(from, to, to));
+            "%schain %s calls chain %s, which waits for a third rollup; return a result, and let chain %s go on from there"
+                .formatted(cycle, from, to, to));
       }
       if (given.containsKey(to) && planner.hasSucceeded(to)) {
         return Optional.of(
-            ("the leg of chain %s does not serve a call from chain %s; add the router's serve to"
-                    + " that leg, or leave the leg out and set serveFrom")
-                .formatted(to, from));
+            "%sthe leg of chain %s does not serve a call from chain %s; add the router's serve to that leg, or %s"
+                .formatted(
+                    cycle,
+                    to,
+                    from,
+                    cycle.isEmpty()
+                        ? "leave the leg out and set serveFrom"
+                        : "return a result and go on from there"));
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns a clause that names the cycle which a call closes, or an empty text if it closes none.
+   */
+  private String cycleClosedBy(Planner planner, ChainId from, ChainId to) {
+    var paths = new HashMap<>(Map.of(to, to.toString()));
+    var open = new ArrayDeque<>(List.of(to));
+    while (!open.isEmpty()) {
+      var caller = open.remove();
+      for (var call : writtenIn(planner.lastResultOf(caller)).filter(this::isCall).toList()) {
+        var callee = call.header().destination();
+        if (hasLeg(callee)
+            && paths.putIfAbsent(callee, paths.get(caller) + " -> " + callee) == null) {
+          open.add(callee);
+        }
+      }
+    }
+    return paths.containsKey(from)
+        ? "the calls form the cycle %s -> %s, and ".formatted(paths.get(from), to)
+        : "";
+  }
+
+  private boolean hasLeg(ChainId chain) {
+    return given.containsKey(chain) || callers.containsKey(chain);
   }
 
   private static boolean waitsThroughOthers(Planner planner, ChainId waiter, ChainId last) {
@@ -344,21 +374,20 @@ final class ServeLegs implements Simulation.Legs {
     return !seen.isEmpty() && next.equals(Optional.of(last));
   }
 
+  private static Stream<MailboxMessage> writtenIn(SimulatedLeg response) {
+    return switch (response.result()) {
+      case SimulationResult.Succeeded succeeded -> succeeded.written().stream();
+      case SimulationResult.MissingMessage missing -> missing.written().stream();
+      case SimulationResult.Failed _ -> Stream.empty();
+    };
+  }
+
   private List<ChainId> reachedWithoutLeg(ChainId chain, SimulatedLeg response) {
-    Stream<MailboxMessage> written =
-        switch (response.result()) {
-          case SimulationResult.Succeeded(var accesses) ->
-              accesses.stream()
-                  .filter(MailboxAccess.Written.class::isInstance)
-                  .map(MailboxAccess::message);
-          case SimulationResult.MissingMessage missing -> missing.written().stream();
-          case SimulationResult.Failed _ -> Stream.empty();
-        };
-    return written
+    return writtenIn(response)
         .filter(message -> message.header().source().equals(chain))
         .filter(message -> isCall(message) || isMinimum(message))
         .map(message -> message.header().destination())
-        .filter(peer -> !given.containsKey(peer) && !callers.containsKey(peer))
+        .filter(peer -> !hasLeg(peer))
         .distinct()
         .toList();
   }

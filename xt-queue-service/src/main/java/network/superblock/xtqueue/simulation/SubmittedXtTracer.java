@@ -72,9 +72,7 @@ public final class SubmittedXtTracer {
         var body = signed.body();
         // A simulation has no binding, so it must not get the gas that pays for one.
         var gas = body.gasLimit() - (body.accessList().isEmpty() ? 0 : XtBinding.ENTRY_GAS);
-        calls.add(
-            new SimulateLegRequest.Call(
-                signed.sender(), body.recipient(), body.value(), body.data(), gas));
+        calls.add(SimulateLegRequest.Call.of(signed, gas));
       }
     }
     return calls;

@@ -66,6 +66,7 @@ record UnsafeAlone(RollupMailboxes mailboxes) {
   private boolean isHarmless(Call call, ChainId chain) {
     var data = call.data();
     if (call.to().isEmpty()
+        || !call.authorizations().isEmpty()
         || !call.value().equals(Wei.ZERO)
         || data.size() != APPROVE.size() + 2 * AbiWord.SIZE
         || !data.slice(0, APPROVE.size()).equals(APPROVE)) {
@@ -86,10 +87,7 @@ record UnsafeAlone(RollupMailboxes mailboxes) {
     }
     return switch (new TransactionDecoder(leg.round().chain())
         .decode(leg.transactions().get(index))) {
-      case TransactionDecoding.Decoded(var signed) -> {
-        var body = signed.body();
-        yield new Call(signed.sender(), body.recipient(), body.value(), body.data(), 0);
-      }
+      case TransactionDecoding.Decoded(var signed) -> Call.of(signed, 0);
       case TransactionDecoding.Refused refused ->
           throw new IllegalStateException("a validated xT is malformed: " + refused.message());
     };

@@ -31,6 +31,7 @@ import network.superblock.api.xt.XtSubmission;
 import network.superblock.api.xt.XtTrace;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
@@ -93,7 +94,7 @@ public final class XtPreparer {
   private static final Duration TRACE_TIMEOUT = Duration.ofSeconds(4);
 
   /** The most bytes that a signed transaction of an xT takes in addition to its calldata. */
-  static final int ENVELOPE = 288;
+  private static final int ENVELOPE = 288;
 
   /** Thrown if the xT being prepared would violate one of the queue's admission rules. */
   public static final class RefusedException extends RuntimeException {
@@ -113,7 +114,7 @@ public final class XtPreparer {
   /** An xT whose legs have run until their messages stopped changing. */
   private record Plan(Simulation simulation, Planner planner, ServeLegs legs) {
     Optional<XtReason> reason() {
-      return legs.objection(planner).map(XtReasons::of);
+      return legs.objection(planner);
     }
 
     PreparedLeg resultsOf(ChainId chain) {
@@ -384,9 +385,10 @@ public final class XtPreparer {
       Map<Account, Sender> senders,
       boolean checksFunds,
       Function<List<LegPricing.Ready>, PreparedXt> finish) {
+    var bid = LegPricing.bidOf(legs);
     var ready = new ArrayList<LegPricing.Ready>();
     for (var leg : legs) {
-      switch (new LegPricing(leg, senders).run(checksFunds)) {
+      switch (new LegPricing(leg, senders, bid).run(checksFunds)) {
         case LegPricing.Ready priced -> ready.add(priced);
         case LegPricing.Refused(var refusal) -> {
           return refused(leg.chain(), refusal);
@@ -438,7 +440,7 @@ public final class XtPreparer {
 
   private Flux<Map.Entry<Account, Sender>> sendersOf(UnsignedLeg leg, Requester requester) {
     return Flux.fromIterable(leg.calls())
-        .map(UnsignedCall::from)
+        .concatMapIterable(call -> LegPricing.signersOf(leg.chainId(), call))
         .distinct()
         .concatMap(from ->
             sequencers
@@ -503,6 +505,11 @@ public final class XtPreparer {
         : Instant.ofEpochSecond(xt.deadline());
   }
 
+  /** Returns the most bytes that a call takes as a signed transaction of an xT. */
+  static int signedSizeOf(UnsignedCall call) {
+    return ENVELOPE + call.input().size() + Authorization.MAX_SIZE * call.authorizations().size();
+  }
+
   /**
    * Builds a dummy submission with these legs' chains and estimated signed sizes, so that the
    * queue's size limits can be checked before anything is signed.
@@ -514,7 +521,7 @@ public final class XtPreparer {
                 new XtSubmission.SubmittedLeg(
                     leg.chainId(),
                     leg.calls().stream()
-                        .map(call -> Bytes.of(new byte[call.input().size() + ENVELOPE]))
+                        .map(call -> Bytes.of(new byte[signedSizeOf(call)]))
                         .toList()));
     return new XtSubmission(sizes.toList());
   }

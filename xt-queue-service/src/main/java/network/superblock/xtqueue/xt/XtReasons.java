@@ -47,6 +47,13 @@ public final class XtReasons {
   }
 
   /**
+   * Returns the reason for a mismatch whose cause is known, and described by a lower-case clause.
+   */
+  public static XtReason of(AbortReason.MailboxMismatch mismatch, String cause) {
+    return about(Kind.MAILBOX_MISMATCH, cause, List.of(mismatch.one(), mismatch.other()), cause);
+  }
+
+  /**
    * Returns the reason for a status change that aborted, requeued or otherwise set back an xT.
    * Empty if the xT progressed normally.
    */

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.api.xt.XtReason;
 import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
@@ -26,7 +27,6 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.vote.ReasonText;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
@@ -128,16 +128,38 @@ class ServeLegsTest {
     runs(B, serve());
     reverts(B, OrdersContract.serve(A, List.of()), Bytes.EMPTY);
 
-    assertThat(prepare(USER, A).orElseThrow()).startsWith("rollup 2").endsWith("it reverted");
+    assertThat(prepare(USER, A).orElseThrow()).startsWith("Rollup 2").endsWith("it reverted.");
   }
 
   @Test
-  void explainsARing() {
+  void namesACycleOfCalls() {
     runs(A, APP, call(A, B, 0), result(B, A, 1));
     runs(B, serve(A), call(A, B, 0), call(B, C, 0), result(C, B, 1));
     runs(C, serve(B), call(B, C, 0), call(C, A, 0), result(A, C, 1));
 
-    assertThat(prepare(USER, A).orElseThrow()).contains("chain 3 calls chain 1", "ring");
+    assertThat(prepare(USER, A).orElseThrow())
+        .contains("the cycle 1 -> 2 -> 3 -> 1", "chain 3 calls chain 1");
+  }
+
+  @Test
+  void namesACycleThatAPostCloses() {
+    var post = message(ROUTER, C, A, 0, 2);
+    runs(A, APP, call(A, B, 0), result(B, A, 1));
+    runs(B, serve(A), call(A, B, 0), call(B, C, 0), result(C, B, 1), result(B, A, 1));
+    runs(C, serve(B), call(B, C, 0), post, result(C, B, 1));
+
+    assertThat(prepare(USER, A).orElseThrow())
+        .contains("the cycle 1 -> 2 -> 3 -> 1", "does not serve a call from chain 3");
+  }
+
+  @Test
+  void explainsAPostThatAGivenLegIgnores() {
+    runs(A, APP, message(ROUTER, A, B, 0, 2));
+    runs(B, APP);
+
+    assertThat(prepare(USER, A, B).orElseThrow())
+        .contains("leg of chain 2 does not serve")
+        .doesNotContain("cycle");
   }
 
   @Test
@@ -195,7 +217,7 @@ class ServeLegsTest {
       legs.recordResult(planner, round, new SimulatedLeg(result, List.of(), true));
     }
     found = legs.all();
-    return legs.objection(planner).map(ReasonText::of);
+    return legs.objection(planner).map(XtReason::summary);
   }
 
   /** The rollup writes the messages whose source it is, and reads the others. */

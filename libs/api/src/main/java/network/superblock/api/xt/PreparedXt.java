@@ -6,6 +6,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import org.jspecify.annotations.Nullable;
@@ -88,12 +89,47 @@ public record PreparedXt(
    */
   public record AccessListItem(String address, List<Hash32> storageKeys) {}
 
+  /**
+   * An entry of the request's {@code authorizationList}, in the form that signing libraries take.
+   *
+   * @param chainId the chain that it is valid on, or 0 for all chains
+   * @param address the contract to which the account delegates, with a checksum (EIP-55)
+   * @param nonce the account's nonce when the authorization applies
+   * @param yParity the signature's y parity
+   * @param r the signature's r
+   * @param s the signature's s
+   * @param signature r, s and the y parity in 65 bytes; only with {@code format=ethers}
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record AuthorizationItem(
+      long chainId,
+      String address,
+      long nonce,
+      long yParity,
+      Hash32 r,
+      Hash32 s,
+      @Nullable Bytes signature) {
+
+    private static AuthorizationItem of(Authorization entry, Format format) {
+      var it = SignedAuthorization.of(entry);
+      var signature = it.r().bytes().concat(it.s().bytes()).concat(Bytes.of((byte) it.yParity()));
+      return new AuthorizationItem(
+          it.chainId(),
+          PreparedTransaction.checksummed(it.address()),
+          it.nonce(),
+          it.yParity(),
+          it.r(),
+          it.s(),
+          format == Format.ETHERS ? signature : null);
+    }
+  }
+
   // This record's JSON works around quirks of the signing libraries. Addresses have checksums,
   // which web3.py requires. Fees are JSON numbers, because viem would compare strings as text. An
   // ether value of zero is omitted, because viem would encode "0x0" wrongly.
   /**
-   * An EIP-1559 transaction in the form that viem, ethers and web3.py sign. They find its type from
-   * its fields.
+   * An EIP-1559 or EIP-7702 transaction in the form that viem, ethers and web3.py sign. They find
+   * its type from its fields.
    *
    * @param from the account that must sign it, with a checksum (EIP-55)
    * @param to the account that it calls, with a checksum; absent if it creates a contract
@@ -107,6 +143,7 @@ public record PreparedXt(
    * @param maxPriorityFeePerGas the tip, in wei per gas; it covers what the rollup pays to deliver
    *     the xT's messages
    * @param accessList one entry, which binds the transaction to the xT
+   * @param authorizationList the call's EIP-7702 authorizations; absent if it has none
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record PreparedTransaction(
@@ -120,7 +157,8 @@ public record PreparedXt(
       @Nullable Long gasLimit,
       long maxFeePerGas,
       long maxPriorityFeePerGas,
-      List<AccessListItem> accessList) {
+      List<AccessListItem> accessList,
+      @Nullable List<AuthorizationItem> authorizationList) {
 
     public static PreparedTransaction of(
         ChainId chain, Address sender, Transaction body, Format format) {
@@ -137,7 +175,12 @@ public record PreparedXt(
           body.tipCap().amount().longValueExact(),
           body.accessList().stream()
               .map(entry -> new AccessListItem(checksummed(entry.account()), entry.storageKeys()))
-              .toList());
+              .toList(),
+          body.authorizations().isEmpty()
+              ? null
+              : body.authorizations().stream()
+                  .map(it -> AuthorizationItem.of(it, format))
+                  .toList());
     }
 
     private static String checksummed(Address address) {

@@ -9,6 +9,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.jsonrpc.Quantity;
+import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.scp.LegBudget;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The calls of an xT that a user wants prepared for signing.
  *
- * @param legs one for each rollup, with at most 64 calls in all
+ * @param legs one for each rollup, with at most 64 calls and authorizations in all
  * @param deadline the latest timestamp of a block that may hold the xT, in Unix seconds and at most
  *     an hour away; absent for ten minutes from now, or for 30 seconds if {@code quote} is reused
  * @param serveFrom the sender of the legs that the queue adds to execute cross-rollup calls on
@@ -31,8 +32,8 @@ public record UnsignedXt(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable XtQuote quote) {
 
   /**
-   * The maximum number of calls in a request for an unsigned xT. It bounds the load on sequencers,
-   * because each call's sender may cost two JSON-RPC requests.
+   * The maximum number of calls and authorizations in a request for an unsigned xT. It bounds the
+   * load on sequencers, because the signer of each may cost two JSON-RPC requests.
    */
   static final int MAX_CALLS = 64;
 
@@ -63,7 +64,9 @@ public record UnsignedXt(
    *     have it estimated
    * @param nonce absent for the sender's next free one
    * @param maxPriorityFeePerGas the lowest tip, in wei per gas; the response has a higher one if
-   *     the rollup's costs demand it
+   *     the rollup's costs demand it. If absent, it is the lowest that any call of the xT names
+   * @param authorizationList the EIP-7702 authorizations that the transaction applies before its
+   *     call; absent for none
    */
   public record UnsignedCall(
       Address from,
@@ -72,7 +75,9 @@ public record UnsignedXt(
       @Nullable Bytes data,
       @Nullable Long gas,
       @Nullable Long nonce,
-      @Nullable Long maxPriorityFeePerGas) {
+      @Nullable Long maxPriorityFeePerGas,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY)
+          @Nullable List<SignedAuthorization> authorizationList) {
 
     public UnsignedCall {
       require(from, "from");
@@ -83,6 +88,25 @@ public record UnsignedXt(
       requireRange(gas, 21_000 + XtBinding.ENTRY_GAS, LegBudget.GAS_LIMITS, "gas");
       requireRange(nonce, 0, MAX_NUMBER, "nonce");
       requireRange(maxPriorityFeePerGas, 0, MAX_NUMBER / 2, "maxPriorityFeePerGas");
+      if (authorizationList != null && !authorizationList.isEmpty()) {
+        authorizationList.forEach(entry -> require(entry, "authorizationList"));
+        if (to == null) {
+          throw new IllegalArgumentException(
+              "to is missing, and a transaction with an authorization cannot create a contract");
+        }
+      }
+    }
+
+    /** Creates a call without EIP-7702 authorizations. */
+    public UnsignedCall(
+        Address from,
+        @Nullable Address to,
+        @Nullable String value,
+        @Nullable Bytes data,
+        @Nullable Long gas,
+        @Nullable Long nonce,
+        @Nullable Long maxPriorityFeePerGas) {
+      this(from, to, value, data, gas, nonce, maxPriorityFeePerGas, null);
     }
 
     /** Creates a call without ether, whose gas limit, nonce and fees the queue will fill in. */
@@ -92,8 +116,9 @@ public record UnsignedXt(
 
     /** Returns the same call with this amount of ether. */
     public UnsignedCall withValue(Wei ether) {
+      var wei = ether.amount().toString();
       return new UnsignedCall(
-          from, to, ether.amount().toString(), data, gas, nonce, maxPriorityFeePerGas);
+          from, to, wei, data, gas, nonce, maxPriorityFeePerGas, authorizationList);
     }
 
     /** Returns the ether that the call sends, or zero if {@link #value} is absent. */
@@ -105,15 +130,41 @@ public record UnsignedXt(
     public Bytes input() {
       return requireNonNullElse(data, Bytes.EMPTY);
     }
+
+    /** Returns the same call with these EIP-7702 authorizations. */
+    public UnsignedCall withAuthorizations(List<Authorization> entries) {
+      var list = entries.stream().map(SignedAuthorization::of).toList();
+      return new UnsignedCall(
+          from, to, value, data, gas, nonce, maxPriorityFeePerGas, list.isEmpty() ? null : list);
+    }
+
+    /** Returns the EIP-7702 authorizations, of which there may be none. */
+    public List<Authorization> authorizations() {
+      return authorizationList == null
+          ? List.of()
+          : authorizationList.stream().map(SignedAuthorization::toAuthorization).toList();
+    }
   }
 
   public UnsignedXt {
     require(legs, "legs");
     legs.forEach(leg -> require(leg, "legs"));
-    if (legs.stream().mapToInt(leg -> leg.calls().size()).sum() > MAX_CALLS) {
-      throw new IllegalArgumentException("at most " + MAX_CALLS + " calls can be prepared");
+    var calls = legs.stream().flatMap(leg -> leg.calls().stream());
+    if (calls.mapToInt(call -> 1 + call.authorizations().size()).sum() > MAX_CALLS) {
+      throw new IllegalArgumentException(
+          "at most " + MAX_CALLS + " calls and authorizations can be prepared");
     }
+    legs.forEach(UnsignedXt::requireValidAuthorizations);
     requireRange(deadline, 0, 9_999_999_999L, "deadline");
+  }
+
+  /** Refuses an authorization that a rollup would skip, after which its call might do nothing. */
+  private static void requireValidAuthorizations(UnsignedLeg leg) {
+    var entries = leg.calls().stream().flatMap(call -> call.authorizations().stream());
+    if (entries.anyMatch(entry -> entry.authorityOn(leg.chainId()).isEmpty())) {
+      throw new IllegalArgumentException(
+          "authorizationList has an entry that is not signed for chain " + leg.chainId());
+    }
   }
 
   /** Creates an unsigned xT without a quote. */

@@ -65,9 +65,11 @@ public record XtQuote(
           to, data.slice(0, Math.min(SELECTOR_SIZE, data.size())), data.size(), gas);
     }
 
-    /** Returns whether a call has this shape. */
+    /** Returns whether a call has this shape. One with an EIP-7702 authorization has none. */
     public boolean fits(UnsignedCall call) {
-      return call.to() != null && equals(of(call.to(), call.input(), gas));
+      return call.to() != null
+          && call.authorizations().isEmpty()
+          && equals(of(call.to(), call.input(), gas));
     }
   }
 

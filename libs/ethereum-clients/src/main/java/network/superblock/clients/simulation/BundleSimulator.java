@@ -114,9 +114,13 @@ public final class BundleSimulator {
       legs.add(prepared);
     }
     sponsoredTxs.forEach((position, sponsoredTx) -> {
-      var drafted = draft.stream().filter(it -> it.sender().equals(sponsoredTx.sender())).count();
-      if (sponsoredTx.body().nonce() != block.nonce(sponsoredTx.sender()) + drafted
-          || !senders.add(sponsoredTx.sender())) {
+      var sender = sponsoredTx.sender();
+      var next = block.nonce(sender);
+      for (var call : draft) {
+        var before = call.sender().equals(sender) ? next + 1 : next;
+        next = call.body().nonceAfterAuthorizations(round.chain(), sender, before);
+      }
+      if (sponsoredTx.body().nonce() != next || !senders.add(sender)) {
         var invalid =
             new VoteRefusal(
                 INVALID_TRANSACTION, "the sponsored transaction's nonce is not free, or not next");

@@ -119,7 +119,11 @@ public final class LegSimulator {
    */
   private Optional<SimulatedLeg> untraced() {
     var setupCalls = countSetupCalls();
-    if (round.traced() || leg.size() > setupCalls + 1 || setupCalls > MAX_SETUP_CALLS) {
+    var delegates = leg.calls().stream().anyMatch(call -> !call.authorizations().isEmpty());
+    if (round.traced()
+        || delegates
+        || leg.size() > setupCalls + 1
+        || setupCalls > MAX_SETUP_CALLS) {
       return Optional.empty();
     }
     var calls = new ArrayList<>(List.of(begin()));
@@ -276,6 +280,12 @@ public final class LegSimulator {
    * Simulates one of the leg's transactions and records its trace, or returns why it is invalid.
    */
   private Optional<VoteRefusal> execute(int index, List<TracedTransaction> executed) {
+    if (!leg.calls().isEmpty()) {
+      // The client charges the gas of an authorization, but skips one whose nonce is not next.
+      for (var each : leg.calls().get(index).authorizations()) {
+        each.authorityOn(round.chain()).ifPresent(account -> block.setCode(account, each.code()));
+      }
+    }
     return switch (validity(index, LegBudget.GAS_LIMITS)) {
       case Refused(var refusal) -> Optional.of(withTransaction(refusal, index));
       case Valid(var call) ->
@@ -303,7 +313,8 @@ public final class LegSimulator {
       return funded(
           call.from(),
           new Transaction(
-              type, 0, gas, Wei.ZERO, Wei.ZERO, call.to(), call.value(), call.data(), List.of()),
+                  type, 0, gas, Wei.ZERO, Wei.ZERO, call.to(), call.value(), call.data(), List.of())
+              .withAuthorizations(call.authorizations()),
           Wei.ZERO);
     }
     return switch (new TransactionDecoder(round.chain()).decode(leg.transactions().get(index))) {

@@ -1,6 +1,7 @@
 package network.superblock.ethereum.transaction;
 
 import java.math.BigInteger;
+import java.util.stream.LongStream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -25,6 +26,12 @@ public record SignedTransaction(Bytes raw, Hash32 hash, Address sender, Transact
 
   public long nonce() {
     return body.nonce();
+  }
+
+  /** Lists the sender's nonces that this uses up: its own, and those of its own authorizations. */
+  public LongStream senderNonces(ChainId chain) {
+    return LongStream.rangeClosed(
+        nonce(), body.nonceAfterAuthorizations(chain, sender, nonce() + 1) - 1);
   }
 
   @Override

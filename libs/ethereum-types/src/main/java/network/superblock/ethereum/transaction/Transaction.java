@@ -86,6 +86,39 @@ public record Transaction(
         type, nonce, gasLimit, feeCap, tipCap, recipient, value, data, entries, authorizations);
   }
 
+  /** Returns this as an EIP-7702 transaction with these authorizations, if there are any. */
+  public Transaction withAuthorizations(List<Authorization> entries) {
+    return entries.isEmpty()
+        ? this
+        : new Transaction(
+            Type.SET_CODE,
+            nonce,
+            gasLimit,
+            feeCap,
+            tipCap,
+            recipient,
+            value,
+            data,
+            accessList,
+            entries);
+  }
+
+  /**
+   * Returns an account's next nonce after this transaction's authorizations. Each one that applies
+   * to the account uses up a nonce.
+   *
+   * @param before its next nonce before them; for the sender, that is the transaction's nonce + 1
+   */
+  public long nonceAfterAuthorizations(ChainId chain, Address account, long before) {
+    var next = before;
+    for (var each : authorizations) {
+      if (each.nonce() == next && each.authorityOn(chain).equals(Optional.of(account))) {
+        next++;
+      }
+    }
+    return next;
+  }
+
   /** Returns the hash that the sender signs to send this transaction on {@code chain}. */
   public Hash32 signingHash(ChainId chain) {
     return TransactionFields.signingHash(this, BigInteger.valueOf(chain.value()));
@@ -105,7 +138,7 @@ public record Transaction(
     for (var each : data.toArray()) {
       tokens += each == 0 ? 1 : 4;
     }
-    var intrinsic = 21_000 + 4 * tokens + 25_000L * authorizations.size();
+    var intrinsic = 21_000 + 4 * tokens + Authorization.GAS * authorizations.size();
     if (recipient.isEmpty()) {
       intrinsic += 32_000 + 2L * Math.ceilDiv(data.size(), 32);
     }

@@ -73,12 +73,26 @@ final class TransactionFields {
   }
 
   static Authorization authorize(BigInteger chain, Address delegate, long nonce, Signer key) {
-    var content = RlpList.of(RlpString.of(chain), RlpString.of(delegate), RlpString.of(nonce));
-    var packed = key.signHashOf(AUTHORIZATION_PREFIX.concat(content.encoded())).bytes();
+    var packed = key.signHashOf(consent(chain, delegate, nonce)).bytes();
     var r = new BigInteger(1, packed.slice(0, WORD).toArray());
     var s = new BigInteger(1, packed.slice(WORD, 2 * WORD).toArray());
     var parity = s.testBit(PARITY_BIT) ? 1 : 0;
     return new Authorization(chain, delegate, nonce, parity, r, s.clearBit(PARITY_BIT));
+  }
+
+  /** Recovers the signer of an authorization; empty if a client would reject the signature. */
+  static Optional<Address> authorityOf(Authorization it) {
+    if (it.yParity() >>> 1 != 0 || it.s().testBit(PARITY_BIT)) {
+      return Optional.empty();
+    }
+    var rs = TransactionDecoder.word(it.r()).concat(TransactionDecoder.word(it.s()));
+    return Signature.ofParts(rs.toArray(), it.yParity() == 1)
+        .signerOf(Keccak256.hash(consent(it.chain(), it.delegate(), it.nonce())));
+  }
+
+  private static Bytes consent(BigInteger chain, Address delegate, long nonce) {
+    var content = RlpList.of(RlpString.of(chain), RlpString.of(delegate), RlpString.of(nonce));
+    return AUTHORIZATION_PREFIX.concat(content.encoded());
   }
 
   /** Returns the hash that the sender signs. */

@@ -35,8 +35,7 @@ public final class SponsoredTxForm {
 
   /** Returns whether a transaction can be sponsored on a rollup with this mailbox. */
   public static boolean mayBeSponsored(Transaction body, Address mailbox) {
-    return body.type() != Transaction.Type.SET_CODE
-        && body.accessList().stream().noneMatch(entry -> entry.account().equals(mailbox));
+    return body.accessList().stream().noneMatch(entry -> entry.account().equals(mailbox));
   }
 
   /** Returns a valid leg's transactions, omitting the sponsored transaction if there is one. */

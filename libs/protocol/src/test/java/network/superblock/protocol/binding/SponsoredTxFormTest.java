@@ -15,6 +15,7 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.AccessListEntry;
+import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
@@ -54,6 +55,18 @@ class SponsoredTxFormTest {
     assertThat(bound.signers()).containsExactly(WRAPPER.address());
     assertThat(SponsoredTxForm.withoutSponsoredTx(xt.transactionsOn(A)))
         .containsExactly(xt.transactionsOn(A).getFirst());
+  }
+
+  @Test
+  void onlyTheSponsoredTxMayCarryAuthorizations() {
+    var delegation = List.of(Authorization.sign(A, APP, 1, USER));
+    var delegating = sponsoredTx(SPONSORED.body().withAuthorizations(delegation));
+
+    var bound = (Bound) BindingCheck.of(NETWORK, wrap(OPEN, delegating, SERVE));
+
+    assertThat(bound.signers()).containsExactly(WRAPPER.address());
+    assertRefused(wrap(OPEN.withAuthorizations(delegation), SPONSORED, SERVE), "type 2");
+    assertRefused(wrap(OPEN, SPONSORED, SERVE.withAuthorizations(delegation)), "type 2");
   }
 
   @Test

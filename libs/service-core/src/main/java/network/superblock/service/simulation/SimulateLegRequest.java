@@ -6,12 +6,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.Authorization;
+import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.RequestLimits;
+import network.superblock.protocol.scp.LegBudget;
 
 /**
  * A request to simulate a leg once, without changing state. The leg has either signed transactions
@@ -29,12 +32,38 @@ public record SimulateLegRequest(
    *
    * @param to empty if the call creates a contract
    * @param gasLimit 0 lets the call use all the gas that the leg has left
+   * @param authorizations they apply whatever their nonces are, because a simulation does not see
+   *     the pending transactions that those may follow
    */
-  public record Call(Address from, Optional<Address> to, Wei value, Bytes data, long gasLimit) {
+  public record Call(
+      Address from,
+      Optional<Address> to,
+      Wei value,
+      Bytes data,
+      long gasLimit,
+      List<Authorization> authorizations) {
     public Call {
       if (gasLimit < 0 || value.amount().bitLength() > 256) {
         throw new IllegalArgumentException("a call's gas limit or value is out of range");
       }
+      authorizations = List.copyOf(authorizations);
+    }
+
+    /** Creates a call without EIP-7702 authorizations. */
+    public Call(Address from, Optional<Address> to, Wei value, Bytes data, long gasLimit) {
+      this(from, to, value, data, gasLimit, List.of());
+    }
+
+    /** Returns the call that a signed transaction makes, with another gas limit. */
+    public static Call of(SignedTransaction signed, long gasLimit) {
+      var body = signed.body();
+      return new Call(
+          signed.sender(),
+          body.recipient(),
+          body.value(),
+          body.data(),
+          gasLimit,
+          body.authorizations());
     }
 
     /**
@@ -80,6 +109,10 @@ public record SimulateLegRequest(
     if (contents.mapToLong(Bytes::size).sum() > RequestLimits.MAX_BYTES) {
       throw new IllegalArgumentException(
           "a leg has at most " + RequestLimits.MAX_BYTES + " bytes of transactions");
+    }
+    var authorizations = calls.stream().mapToLong(call -> call.authorizations().size()).sum();
+    if (authorizations * Authorization.GAS > LegBudget.GAS_LIMITS) {
+      throw new IllegalArgumentException("a leg's gas cannot pay for so many authorizations");
     }
   }
 

@@ -1,13 +1,13 @@
 package network.superblock.xtqueue.domain.mempool;
 
+import java.util.List;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.queue.Account;
 
 /**
- * The nonce and fees of one transaction of an xT.
+ * A nonce that one transaction of an xT uses, and the transaction's fees.
  *
  * @param tip the maximum priority fee per gas
  * @param feeCap the maximum fee per gas
@@ -15,13 +15,29 @@ import network.superblock.protocol.queue.Account;
  */
 public record NonceUse(Account account, long nonce, Wei tip, Wei feeCap, Wei gasCost) {
 
-  public static NonceUse of(ChainId chain, SignedTransaction signed, L1Fees l1Fees) {
+  /**
+   * Lists the nonces that a transaction uses up. Those of its sender's own EIP-7702 authorizations
+   * follow its nonce, and cost nothing more. Another account's authorization reserves no nonce,
+   * because anyone can copy it.
+   */
+  public static List<NonceUse> of(ChainId chain, SignedTransaction signed) {
     var body = signed.body();
-    return new NonceUse(
-        new Account(chain, signed.sender()),
-        body.nonce(),
-        body.highestTip(),
-        body.feeCap(),
-        body.feeCap().times(body.gasLimit()).plus(l1Fees.atMost(signed)));
+    var account = new Account(chain, signed.sender());
+    var gasCost = body.feeCap().times(body.gasLimit());
+    return signed
+        .senderNonces(chain)
+        .mapToObj(nonce ->
+            new NonceUse(
+                account,
+                nonce,
+                body.highestTip(),
+                body.feeCap(),
+                nonce == body.nonce() ? gasCost : Wei.ZERO))
+        .toList();
+  }
+
+  /** Returns this with an L1 fee added to its cost. */
+  public NonceUse plus(Wei l1Fee) {
+    return new NonceUse(account, nonce, tip, feeCap, gasCost.plus(l1Fee));
   }
 }

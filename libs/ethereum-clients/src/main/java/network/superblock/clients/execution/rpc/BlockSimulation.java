@@ -132,6 +132,11 @@ public final class BlockSimulation {
     return Hex.bytes(rpc.call("eth_getCode", account.toString(), Map.of("blockHash", parent)));
   }
 
+  /** Gives an account other code for the transactions that follow. */
+  public void setCode(Address account, Bytes code) {
+    state.withObjectProperty(account.toString()).put("code", code.toString());
+  }
+
   private BigInteger current(Address account, String field, String method) {
     return Hex.integer(
         Hex.field(state.path(account.toString()), field)

@@ -228,7 +228,9 @@ public final class Tracers {
     call.put("input", body.data().toString());
     call.put("accessList", body.accessList().stream().map(Tracers::entry).toList());
     if (!body.authorizations().isEmpty()) {
-      call.put("authorizationList", body.authorizations().stream().map(Tracers::entry).toList());
+      call.put(
+          "authorizationList",
+          body.authorizations().stream().map(Authorization::toJsonRpc).toList());
     }
     return call;
   }
@@ -236,15 +238,5 @@ public final class Tracers {
   private static Map<String, Object> entry(AccessListEntry entry) {
     var keys = entry.storageKeys().stream().map(Hash32::toString).toList();
     return Map.of("address", entry.account().toString(), "storageKeys", keys);
-  }
-
-  private static Map<String, Object> entry(Authorization entry) {
-    return Map.of(
-        "chainId", Hex.of(entry.chain()),
-        "address", entry.delegate().toString(),
-        "nonce", Hex.of(entry.nonce()),
-        "yParity", Hex.of(entry.yParity()),
-        "r", Hex.of(entry.r()),
-        "s", Hex.of(entry.s()));
   }
 }
