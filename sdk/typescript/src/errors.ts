@@ -26,7 +26,7 @@ export class XtFailedError extends BaseError {
   readonly chainIds: number[];
   /** The decoded revert; absent unless a contract reverted with an error of a known ABI. */
   readonly revert?: Revert;
-  /** The innermost call that failed; only if a simulation failed on a network that traces, such as a devnet. */
+  /** The innermost call that failed; only on a network that traces, such as a devnet. */
   readonly failedCall?: Schemas['XtReason.FailedCall'];
   readonly reason?: Reason;
   /** The failed xT's ID; absent if the calls failed in a simulation before an xT was signed. */
@@ -40,7 +40,7 @@ export class XtFailedError extends BaseError {
     const decoded = reason?.revertData && decode(reason.revertData, abi);
     const chainIds = reason?.chains ?? [];
     const call = reason?.failedCall;
-    const inCall = call ? ` in ${call.contract ?? call.address}.${functionOf(call.function, abi)}` : '';
+    const inCall = call ? ` in ${placeOf(call, abi)}` : '';
     // An address without code is a better explanation than the bare revert that follows from it.
     const ofRevert = (decoded && decoded.errorName !== 'FailedCall' ? decoded.words : call?.error) ?? decoded?.words;
     const words = REFUSED_BY_QUEUE.test(reason?.detail ?? '') ? reason?.detail : ofRevert;
@@ -323,6 +323,13 @@ const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
 function functionOf(reported: string, abi: Abi): string {
   const functions = abi.filter((item) => item.type === 'function');
   return functions.find((item) => toFunctionSelector(item) === reported)?.name ?? reported;
+}
+
+/** Names a failed call. In a route it names the route's own call, because the innermost one may be in a library. */
+function placeOf(call: Schemas['XtReason.FailedCall'], abi: Abi): string {
+  return call.routeCall
+    ? `call ${call.routeCall.number} of the route, ${functionOf(call.routeCall.function, abi)}`
+    : `${call.contract ?? call.address}.${functionOf(call.function, abi)}`;
 }
 
 function decode(data: Hex, abi: Abi): (Revert & { words: string }) | undefined {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encodeErrorResult, encodeFunctionData, encodePacked, parseAbi, parseTransaction, toHex } from 'viem';
-import { bindingHash, ordersAbi, routerAbi } from '../dist/index.js';
+import { XtFailedError, bindingHash, ordersAbi, routerAbi } from '../dist/index.js';
 import { A, B, abi, account, addresses, app, id, inSequence, problem, seatTaken, start } from './network.mjs';
 
 const calls = [{ to: app, abi, functionName: 'buy', args: [7n] }];
@@ -333,4 +333,12 @@ test('only sendXtSync takes a quote, because it sees the xT fail', async (t) => 
   await assert.rejects(client.sendXt({ calls, quote }), refusal);
   await assert.rejects(client.sendXtSync({ calls, quote: quote.prepared }), refusal);
   await assert.rejects(client.sendXtSync({ xt: { transactions: [] }, quote }), refusal);
+});
+
+test("a failure inside a route names the route's call, not a library's selector", () => {
+  const routeCall = { number: 3, function: encodeFunctionData(calls[0]).slice(0, 10) };
+  const failedCall = { chainId: B, address: app, function: '0x1e6473f9', error: '', routeCall };
+
+  assert.equal(new XtFailedError({ reason: { ...seatTaken, failedCall } }, abi).shortMessage,
+    'Rollup 88888 refused in call 3 of the route, buy: seat taken (seat number: 7).');
 });

@@ -8,6 +8,7 @@ import { keccak256 } from 'ox/Hash';
 import { fromHex as rlp } from 'ox/Rlp';
 import { wordOf } from '../../main/resources/page/js/explorer/abi.js';
 import { ERRORS, explainReason, explainRevert, isBareRevert, servedCalls, WORDS } from '../../main/resources/page/js/explorer/errors.js';
+import { failedCallWords, traceProblem } from '../../main/resources/page/js/explorer/view/trace.js';
 import { find, findOpenedOrders, MOST_ORDERS, MOST_ROLLUPS } from '../../main/resources/page/js/explorer/find.js';
 import { headlineOf } from '../../main/resources/page/js/explorer/headline.js';
 import { messagesOf } from '../../main/resources/page/js/explorer/messages.js';
@@ -405,8 +406,23 @@ test('a bare revert has no reason of its own, and may name the calls that its le
   const reason = { cause: 'EXECUTION_FAILED', transaction: { index: 0 }, detail: 'execution reverted' };
   const changes = [{}, { revertData: revert('FailedCall()') }, { revertData: errorString('no') }, { detail: 'out of gas' }];
   assert.deepEqual(changes.map((change) => isBareRevert({ ...reason, ...change })), [true, true, false, false]);
-  assert.deepEqual(servedCalls({ detail: `FailedCall(); the leg serves 0x414bf389 on ${POOL}, 0x on ${APP}` }),
+  assert.deepEqual(servedCalls(reason), []);
+  assert.deepEqual(servedCalls({ servedCalls: [{ selector: '0x414bf389', to: POOL }, { selector: '0x', to: APP }] }),
     [{ selector: '0x414bf389', to: POOL }, { selector: null, to: APP }]);
+});
+
+test('an aborted xT shows its stored failure, and no trace of a later state', () => {
+  const failedCall = { chainId: 88888, address: POOL, contract: 'Pool', function: 'swap', error: 'Slippage()' };
+  const reason = { cause: 'EXECUTION_FAILED', chains: [88888], revertData: '0x01020304' };
+  const same = { simulated: true, reason: { ...reason, failedCall } };
+  const words = 'Pool.swap failed on rollup 88888: Slippage()';
+
+  assert.deepEqual([failedCallWords(same, reason), traceProblem(same, reason)], [words, null]);
+  for (const later of [{ simulated: true }, { ...same, reason: { ...same.reason, revertData: '0x05060708' } }]) {
+    assert.equal(failedCallWords(later, reason), null);
+    assert.equal(failedCallWords(later, { ...reason, failedCall }), words);
+    assert.match(traceProblem(later, reason), /state has changed/);
+  }
 });
 
 test('paths name views, and no name leads off the site', () => {

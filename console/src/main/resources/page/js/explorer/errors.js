@@ -199,11 +199,9 @@ export function isBareRevert({ cause, transaction, revertData, detail = '' } = {
   return revertData ? explainRevert(revertData).name === 'FailedCall' : /^(execution reverted)?(;|$)/.test(detail);
 }
 
-/** Parses the incoming cross-rollup calls that the queue lists in the `detail` of a revert without a reason. */
-export function servedCalls({ detail = '' }) {
-  const named = detail.split('; the leg serves ')[1] ?? '';
-  return [...named.matchAll(/(0x[0-9a-f]{0,8}) on (0x[0-9a-f]{40})/g)].map(([, input, to]) => ({ selector: selectorIn(input), to }));
-}
+/** Lists the incoming cross-rollup calls of a leg that has reverted without a reason. */
+export const servedCalls = ({ servedCalls: calls = [] }) =>
+  calls.map(({ selector, to }) => ({ selector: selectorIn(selector), to }));
 
 /** Explains why an xT was aborted or requeued. Prefers decoded revert data to the rollup's error message. */
 export const explainReason = (reason) => (reason?.revertData

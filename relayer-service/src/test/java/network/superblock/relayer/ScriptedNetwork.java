@@ -293,6 +293,7 @@ final class ScriptedNetwork implements AutoCloseable {
               null,
               null,
               null,
+              null,
               null));
     }
     if (isSick) {

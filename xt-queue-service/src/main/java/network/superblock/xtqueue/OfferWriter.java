@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import network.superblock.api.xt.XtReason;
 import network.superblock.ethereum.Hash32;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.Slot;
@@ -51,6 +52,9 @@ final class OfferWriter {
   private final OfferScheduler scheduler;
   private final AtomicBoolean hasWriteFailed = new AtomicBoolean();
 
+  /** The reason for the failed solo simulation that the scheduler is handling, by its xT. */
+  private final Map<XtId, XtReason> justFailed = new HashMap<>();
+
   /**
    * Creates the adapter between the bundle scheduler, Postgres and Kafka.
    *
@@ -73,7 +77,8 @@ final class OfferWriter {
     this.haltSwitch = haltSwitch;
     this.meters = meters;
     var stored =
-        new PostgresOffers(rows, store, work, new HashMap<>(), prepared, aborted, lease, meters);
+        new PostgresOffers(
+            rows, store, work, new HashMap<>(), justFailed, prepared, aborted, lease, meters);
     this.scheduler = new OfferScheduler(rules, stored, store.openSlot());
   }
 
@@ -90,7 +95,13 @@ final class OfferWriter {
     switch (result) {
       case PlanningTaskRunner.Announced(var task, var block, var respondedAt) ->
           scheduler.announced(task.chain(), block, respondedAt, now);
-      case PlanningTaskRunner.Finished(var task) -> scheduler.finished(task, now);
+      case PlanningTaskRunner.Finished(var task, var failure) -> {
+        if (task instanceof PlanningTask.SoloSimulation solo) {
+          failure.ifPresent(it -> justFailed.put(solo.xt().id(), it));
+        }
+        scheduler.finished(task, now);
+        justFailed.clear();
+      }
       case PlanningTaskRunner.Failed(var task, var offender) ->
           scheduler.failed(task, offender, now);
     }
@@ -144,6 +155,7 @@ final class OfferWriter {
       QueueStore store,
       Set<StoredWork> work,
       Map<XtId, Hash32> justMarked,
+      Map<XtId, XtReason> justFailed,
       PreparedPlans plans,
       Consumer<XtTransition> aborted,
       Lease lease,
@@ -176,7 +188,7 @@ final class OfferWriter {
 
     @Override
     public void abort(XtId xt, Decision.AbortReason reason, Instant now) {
-      store.abort(xt, reason, now).forEach(aborted);
+      store.abort(xt, reason, Optional.ofNullable(justFailed.get(xt)), now).forEach(aborted);
     }
 
     @Override

@@ -17,15 +17,30 @@ const OUTCOMES = {
 export const fetchTrace = (id) => fetchJson(`/api/v1/xts/${id}/trace`).catch(({ json, message }) => (
   json?.type === 'urn:superblock:problem:tracing-disabled' ? null : { problem: message }));
 
-/** Names the call in which an xT failed. Returns null unless the trace has failed as the xT itself did. */
+/** Says whether a trace has failed as the xT itself did, and not for a later state of the rollups. */
+const reproduces = ({ reason: traced }, reason) =>
+  !!traced && traced.revertData === reason?.revertData && traced.chains?.[0] === reason?.chains?.[0];
+
+/** Names the call in which an xT failed: the stored one, or that of a trace which reproduces the failure. */
 export function failedCallWords(trace, reason) {
-  const call = trace?.reason?.failedCall;
-  if (!call || trace.reason.revertData !== reason?.revertData || call.chainId !== reason?.chains?.[0]) return null;
-  return `${call.contract ?? short(call.address)}.${call.function} failed on rollup ${call.chainId}: ${call.error}`;
+  const call = reason?.failedCall ?? (trace && reproduces(trace, reason) ? trace.reason.failedCall : null);
+  if (!call) return null;
+  const inRoute = call.routeCall ? `, in call ${call.routeCall.number} of the route, ${call.routeCall.function}` : '';
+  const name = `${call.contract ?? short(call.address)}.${call.function}`;
+  return `${name} failed on rollup ${call.chainId}${inRoute}: ${call.error}`;
 }
 
-export function tracePanel(trace) {
-  if (trace.problem) return panel('trace', 'Trace', hint(`The trace is not available: ${trace.problem}`));
+/** Says why a trace is not shown, or returns null. `reason` is that of an xT that has reverted. */
+export function traceProblem(trace, reason) {
+  if (trace.problem) return trace.problem;
+  return reason?.cause === 'EXECUTION_FAILED' && trace.simulated && !reproduces(trace, reason)
+    ? 'The rollups’ state has changed, so the xT no longer fails as it did.'
+    : null;
+}
+
+export function tracePanel(trace, reason) {
+  const problem = traceProblem(trace, reason);
+  if (problem) return panel('trace', 'Trace', hint(`The trace is not available: ${problem}`));
   const list = el('ol', { class: 'trace' });
   const toggle = el('input', { type: 'checkbox', id: 'trace-full' });
   toggle.onchange = () => list.replaceChildren(...trace.calls.map((call) => callItem(call, toggle.checked)));

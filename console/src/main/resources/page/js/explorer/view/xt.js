@@ -87,7 +87,7 @@ function draw(network, report, legs, summary, trace) {
     overview(report, legs, progress),
     wasCommitted(report.status) ? [traffic(report, legs), results(network, report, legs)] : null,
     wasCommitted(report.status) || trace?.calls ? null : secret(report),
-    trace ? tracePanel(trace) : null,
+    trace ? tracePanel(trace, report.status === 'ABORTED' ? report.reason : undefined) : null,
     timeline(report.timeline),
   ].flat();
 }

@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.XtReason;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.MinedTransaction;
@@ -226,12 +228,17 @@ class CallTraceIT {
                 """));
     assertThat(superblock("trace", aborted).text())
         .startsWith("The xT is ABORTED. Rollup 88888 voted against it");
+    assertThat(requireNonNull(network.report(aborted).reason()).failedCall())
+        .extracting("contract", "function", "error")
+        .containsExactly("Stock", "take", "OutOfStock(wanted: 3, left: 2)");
     try (var browser = Browser.start()) {
       browser.visit(network.console().url().resolve("/xt/" + aborted));
       browser.awaitText(
           ".failure-words", "Stock.take failed on rollup 88888: OutOfStock(wanted: 3, left: 2)");
-      assertThat(browser.text("#trace [data-crosses] [data-crosses] [data-outcome=REVERTED]"))
-          .contains("Stock.take(count: 3)", "Reverted OutOfStock(wanted: 3, left: 2)");
+      browser.awaitParts(
+          "#trace [data-crosses] [data-crosses] [data-outcome=REVERTED]",
+          "Stock.take(count: 3)",
+          "Reverted OutOfStock(wanted: 3, left: 2)");
       browser.resize(1100, 1300);
       browser.screenshot(Path.of("target/screenshots/trace.png"));
       browser.visit(network.console().url().resolve("/xt/" + committed));
@@ -280,6 +287,29 @@ class CallTraceIT {
         .results()
         .map(MatchResult::group)
         .toList();
+  }
+
+  @Test
+  void aFailureInARouteNamesTheRoutesCall() {
+    var gold = ChainSetup.ON_ROLLUPS.token();
+    var user = DEVELOPER.address();
+    var approval = TokenContract.approve(user, BigInteger.ONE);
+    var calls =
+        Stream.of(approval, approval, TokenContract.transfer(user, BigInteger.ONE), approval)
+            .map(data -> BridgeContract.Call.withAll(gold, Address.ZERO, data))
+            .toList();
+    var route =
+        new BridgeContract.Request(
+            B, Address.ZERO, BigInteger.ONE, calls, A, Address.ZERO, BigInteger.ZERO, user);
+    var bridge = BridgeContract.address(ChainSetup.ON_ROLLUPS.mailbox());
+    var call =
+        new UnsignedXt.UnsignedCall(
+            user, bridge, "1", BridgeContract.sendAndCall(route), null, null, null);
+
+    var reason = requireNonNull(network.console().xts().prepare(UnsignedXt.of(A, call)).reason());
+
+    assertThat(requireNonNull(reason.failedCall()).routeCall())
+        .isEqualTo(new XtReason.RouteCall(3, "transfer"));
   }
 
   @Test

@@ -165,6 +165,17 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + XtRow.COLUMNS)
   Flux<XtRow> unmarkQueued(XtId id);
 
+  /** Replaces the reason of an aborted xT and of its abort event, if it is still {@code old}. */
+  @Query(
+      """
+      WITH changed AS (
+        UPDATE xt SET reason = :reason WHERE id = :id AND (status = 'ABORTED' AND reason = :old) IS TRUE
+        RETURNING seq)
+      UPDATE event SET reason = :reason WHERE id = (
+        SELECT id FROM event WHERE xt = (SELECT seq FROM changed) AND reason = :old ORDER BY xt DESC, id DESC LIMIT 1)
+      """)
+  Mono<Void> replaceAbortReason(XtId id, String old, String reason);
+
   @Query(XTS + WITH_IDS)
   Flux<XtRow> withIds(JsonRows ids);
 

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import network.superblock.api.xt.LegCalls.ContractAddresses;
+import network.superblock.api.xt.XtReason;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.messages.log.LogPosition;
@@ -158,9 +159,22 @@ public final class QueueStore {
    * that no offered bundle with this xT can still start.
    */
   public List<XtTransition> abort(XtId id, Decision.AbortReason reason, Instant now) {
+    return abort(id, reason, Optional.empty(), now);
+  }
+
+  /**
+   * Aborts an xT as {@link #abort(XtId, Decision.AbortReason, Instant)} does, and stores a more
+   * detailed reason.
+   */
+  public List<XtTransition> abort(
+      XtId id, Decision.AbortReason reason, Optional<XtReason> detailed, Instant now) {
     var event = new XtEvent.FailedSimulation(reason);
     var work = rows.unmarkQueued(id).collectList().flatMap(xts -> apply(xts, event, now));
-    return result(locked(work)).transitions();
+    var plain = XtReasons.toJson(XtReasons.of(reason));
+    var details =
+        Mono.justOrEmpty(detailed.map(XtReasons::toJson).filter(it -> !it.equals(plain)))
+            .flatMap(it -> rows.replaceAbortReason(id, plain, it));
+    return result(locked(work.delayUntil(_ -> details))).transitions();
   }
 
   /** Returns the xTs blocked by an earlier nonce that are due for a recheck, by priority. */

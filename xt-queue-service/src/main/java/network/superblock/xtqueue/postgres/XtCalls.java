@@ -3,8 +3,10 @@ package network.superblock.xtqueue.postgres;
 import static java.util.Objects.requireNonNull;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import network.superblock.api.xt.LegCalls;
+import network.superblock.api.xt.XtReason;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
@@ -34,11 +36,17 @@ public final class XtCalls {
   public record StoredXt(XtRequest request, boolean isInBlocks) {}
 
   private final ReportRepository reports;
+  private final QueueRepository rows;
   private final RollupMailboxes mailboxes;
   private final RollupContracts contracts;
 
-  XtCalls(ReportRepository reports, RollupMailboxes mailboxes, RollupContracts contracts) {
+  XtCalls(
+      ReportRepository reports,
+      QueueRepository rows,
+      RollupMailboxes mailboxes,
+      RollupContracts contracts) {
     this.reports = reports;
+    this.rows = rows;
     this.mailboxes = mailboxes;
     this.contracts = contracts;
   }
@@ -63,6 +71,29 @@ public final class XtCalls {
             new StoredXt(
                 XtRow.request(requireNonNull(xt.request())),
                 xt.columns().status().hasReached(StatusName.INCLUDED)));
+  }
+
+  /**
+   * Stores the call in which a trace of an aborted xT has failed, if it has failed as the xT did. A
+   * later trace may not find it again, because the rollups' state changes.
+   */
+  public Mono<Void> keepFailedCall(XtId id, XtReason traced) {
+    var call = traced.failedCall();
+    if (call == null) {
+      return Mono.empty();
+    }
+    return reports
+        .findWithoutRequest(id)
+        .mapNotNull(ReportRow::reason)
+        .flatMap(json -> {
+          var stored = requireNonNull(XtReasons.fromJson(json));
+          return stored.failedCall() == null
+                  && stored.cause() == traced.cause()
+                  && stored.chains().equals(traced.chains())
+                  && Objects.equals(stored.revertData(), traced.revertData())
+              ? rows.replaceAbortReason(id, json, XtReasons.toJson(stored.with(call)))
+              : Mono.empty();
+        });
   }
 
   private Flux<TransactionRow> publicTransactions(ReportRow xt) {

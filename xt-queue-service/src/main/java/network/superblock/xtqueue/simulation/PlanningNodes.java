@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import network.superblock.api.xt.XtReason;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.CodeLookup;
 import network.superblock.clients.execution.rpc.Hex;
@@ -39,6 +40,7 @@ import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import network.superblock.xtqueue.domain.scheduler.planning.ReceiverRule;
+import network.superblock.xtqueue.xt.XtReasons;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -204,6 +206,16 @@ final class PlanningNodes {
       meters.userRoundRan();
     }
     return ask(request, requester).map(response -> bareReverts.explain(request.round(), response));
+  }
+
+  /** Adds to the reason for a planner's objection the calls that the failed leg serves. */
+  XtReason withServedCalls(XtReason reason, Planner planner) {
+    return bareReverts.explain(reason, planner);
+  }
+
+  /** Returns why a simulated xT would not commit, as the API reports it; empty if it would. */
+  Optional<XtReason> failureOf(Planner planner) {
+    return planner.objection().map(XtReasons::of).map(it -> withServedCalls(it, planner));
   }
 
   private Mono<SimulatedLeg> ask(SimulateLegRequest request, Requester requester) {

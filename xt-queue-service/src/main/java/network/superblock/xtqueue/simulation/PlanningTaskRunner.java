@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
+import network.superblock.api.xt.XtReason;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.service.lifecycle.Failures;
@@ -40,8 +41,12 @@ public final class PlanningTaskRunner {
   public record Announced(PlanningTask.Announce task, AnnouncedBlock block, Instant respondedAt)
       implements Result {}
 
-  /** All simulations of a bundle or a single xT have completed. */
-  public record Finished(PlanningTask task) implements Result {}
+  /**
+   * All simulations of a bundle or a single xT have completed.
+   *
+   * @param failure why a single xT has failed, with details that the scheduler does not need
+   */
+  public record Finished(PlanningTask task, Optional<XtReason> failure) implements Result {}
 
   /** A simulation or sequencer call failed. Names the rollup, unless the error was internal. */
   public record Failed(PlanningTask task, Optional<ChainId> offender) implements Result {}
@@ -99,11 +104,11 @@ public final class PlanningTaskRunner {
         case PlanningTask.Announce announce -> announce(announce);
         case PlanningTask.Plan(var planner) -> {
           plan(planner, start);
-          yield new Finished(task);
+          yield new Finished(task, Optional.empty());
         }
         case PlanningTask.SoloSimulation solo -> {
           simulateSolo(solo, start);
-          yield new Finished(task);
+          yield new Finished(task, nodes.failureOf(solo.planner()));
         }
       };
     } catch (NoResponseException e) {

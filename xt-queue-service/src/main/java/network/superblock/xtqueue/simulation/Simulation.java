@@ -90,6 +90,10 @@ final class Simulation {
     return requireNonNull(blocks.get(chain));
   }
 
+  PlanningNodes nodes() {
+    return nodes;
+  }
+
   Requester requester() {
     return requester;
   }

@@ -15,7 +15,7 @@ import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import network.superblock.xtqueue.postgres.XtCalls;
 import network.superblock.xtqueue.trace.TraceNodes;
-import network.superblock.xtqueue.xt.XtReasons;
+import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -48,7 +48,16 @@ public final class SubmittedXtTracer {
                 .flatMap(xt ->
                     xt.isInBlocks()
                         ? traces.replay(xt.request())
-                        : simulate(simulation, xt.request())));
+                        : simulate(simulation, xt.request())
+                            .delayUntil(it -> keepFailedCall(id, it))));
+  }
+
+  private Mono<Void> keepFailedCall(XtId id, XtTrace trace) {
+    var reason = trace.reason();
+    // The caller gets the trace even if Postgres takes no writes.
+    return reason == null
+        ? Mono.empty()
+        : stored.keepFailedCall(id, reason).onErrorComplete(DataAccessException.class);
   }
 
   private Mono<XtTrace> simulate(Simulation simulation, XtRequest xt) {
@@ -60,7 +69,7 @@ public final class SubmittedXtTracer {
             () -> {})
         .flatMap(planner ->
             traces.simulate(
-                simulation.lastRequests(), planner.objection().map(XtReasons::of).orElse(null)));
+                simulation.lastRequests(), simulation.nodes().failureOf(planner).orElse(null)));
   }
 
   /** Drops a leg's nonces and fees, which may have become invalid since the xT ended. */

@@ -114,7 +114,7 @@ public final class XtPreparer {
   /** An xT whose legs have run until their messages stopped changing. */
   private record Plan(Simulation simulation, Planner planner, ServeLegs legs) {
     Optional<XtReason> reason() {
-      return legs.objection(planner);
+      return legs.objection(planner).map(it -> simulation.nodes().withServedCalls(it, planner));
     }
 
     PreparedLeg resultsOf(ChainId chain) {

@@ -21,7 +21,6 @@ import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.admission.QuotePacer;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
-import network.superblock.xtqueue.xt.XtReasons;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -163,7 +162,7 @@ public final class XtSimulator {
 
   private SimulationReport report(
       XtRequest xt, List<ChainId> chains, Simulation simulation, Planner planner) {
-    var reason = planner.objection().map(XtReasons::of).orElse(null);
+    var reason = simulation.nodes().failureOf(planner).orElse(null);
     var refusals = planner.refusals();
     var votes =
         xt.chains().stream()

@@ -12,18 +12,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtReason.FailedCall;
+import network.superblock.api.xt.XtReason.RouteCall;
 import network.superblock.api.xt.XtTrace;
 import network.superblock.api.xt.XtTrace.Outcome;
 import network.superblock.api.xt.XtTrace.Step;
 import network.superblock.api.xt.XtTrace.TracedCall;
+import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.MailboxView;
+import network.superblock.contracts.RoutedCall;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiReader;
 import network.superblock.ethereum.abi.MalformedAbiException;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +55,9 @@ final class CallTree {
   /** The executions that the tree shows at their caller. */
   private final Set<CallFrame> moved = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  /** The message that each execution of a call from another rollup has received. */
+  private final IdentityHashMap<CallFrame, Message> messages = new IdentityHashMap<>();
+
   private boolean isTruncated;
 
   /**
@@ -69,6 +77,7 @@ final class CallTree {
     this.isTruncated = isTruncated || !all.stream().allMatch(CallFrame::isComplete);
     var received = new HashMap<Message, CallFrame>();
     all.forEach(call -> findExecutions(call.calls(), received));
+    received.forEach((message, execution) -> messages.put(execution, message));
     for (var call : all) {
       // Each execution has one position, so a forged trace cannot make the tree grow or loop.
       messageOf(call, MailboxView.WRITE)
@@ -107,17 +116,77 @@ final class CallTree {
         .filter(it -> reason.chains().contains(it.chain()))
         .filter(it -> decoder.outcomeOf(it) == Outcome.REVERTED)
         .findFirst()
-        .map(CallFrame::origin)
-        // A call to an address without code succeeds, and its caller then reverts.
-        .map(origin ->
-            origin
-                .lastCall()
-                .filter(last -> decoder.outcomeOf(last) == Outcome.NO_CODE)
-                .filter(_ -> origin.isBareRevert() || origin.to().equals(proxyCode))
-                .orElse(origin))
-        .map(call -> decoder.describe(call, List.of()))
-        .map(it ->
-            new FailedCall(it.chainId(), it.address(), it.contract(), it.function(), it.result()));
+        .map(this::failedCallIn);
+  }
+
+  private FailedCall failedCallIn(CallFrame transaction) {
+    var origin = transaction.origin();
+    // A call to an address without code succeeds, and its caller then reverts.
+    var call =
+        origin
+            .lastCall()
+            .filter(last -> decoder.outcomeOf(last) == Outcome.NO_CODE)
+            .filter(_ -> origin.isBareRevert() || origin.to().equals(proxyCode))
+            .orElse(origin);
+    var it = decoder.describe(call, List.of());
+    return new FailedCall(
+        it.chainId(),
+        it.address(),
+        it.contract(),
+        it.function(),
+        it.result(),
+        routeCallIn(transaction, List.of()).orElse(null));
+  }
+
+  /**
+   * Follows a failure inwards to the first call that a route lists.
+   *
+   * @param listed the calls of the route that {@code frame} runs in; empty outside a route
+   */
+  private Optional<RouteCall> routeCallIn(CallFrame frame, List<RoutedCall> listed) {
+    var route = Optional.ofNullable(messages.get(frame)).map(this::routeIn).orElse(listed);
+    var cause = frame.cause();
+    if (cause.isEmpty()) {
+      return Optional.empty();
+    }
+    // Between the listed calls, the remote account reads balances and sets allowances.
+    var made = 0;
+    for (var call : frame.calls()) {
+      made += made < route.size() && isListedAs(call, route.get(made)) ? 1 : 0;
+    }
+    return made > 0 && isListedAs(cause.get(), route.get(made - 1))
+        ? Optional.of(new RouteCall(made, decoder.describe(cause.get(), List.of()).function()))
+        : routeCallIn(cause.get(), route);
+  }
+
+  private static boolean isListedAs(CallFrame call, RoutedCall listed) {
+    var input = call.input();
+    return call.type().equals("CALL")
+        && call.to().equals(listed.app())
+        && input.slice(0, Math.min(SELECTOR_SIZE, input.size())).equals(listed.selector());
+  }
+
+  /** Lists the calls of the route that a message carries; empty for any other message. */
+  private List<RoutedCall> routeIn(Message message) {
+    var header =
+        new MailboxHeader(
+            message.source(),
+            message.destination(),
+            router,
+            router,
+            message.session(),
+            Bytes.EMPTY);
+    var bridges = AppContracts.all(mailbox).stream().map(AppContracts::bridge).toList();
+    var calls =
+        RoutedCall.of(
+            new MailboxMessage(header, message.data()),
+            router,
+            bridges,
+            CallRouterContract.adapter(mailbox));
+    return calls.stream()
+            .anyMatch(it -> bridges.contains(it.target()) && !it.app().equals(it.target()))
+        ? calls
+        : List.of();
   }
 
   /** After the router has read a message, it may create a proxy, and then calls that proxy. */

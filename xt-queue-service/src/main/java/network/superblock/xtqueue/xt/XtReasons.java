@@ -106,6 +106,7 @@ public final class XtReasons {
         null,
         null,
         isBlamed,
+        null,
         null);
   }
 
@@ -167,6 +168,7 @@ public final class XtReasons {
         refusal.missingMessage().orElse(null),
         refusal.missingTip().equals(Wei.ZERO) ? null : refusal.missingTip(),
         null,
+        null,
         null);
   }
 
@@ -178,6 +180,7 @@ public final class XtReasons {
         List.copyOf(chains),
         null,
         detail,
+        null,
         null,
         null,
         null,

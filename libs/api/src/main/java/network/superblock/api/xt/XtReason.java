@@ -37,7 +37,10 @@ import org.jspecify.annotations.Nullable;
  * @param missingTip how many more wei the leg must pay in tips, in total; only with the cause
  *     {@code TIPS_TOO_LOW}
  * @param blamed whether this xT kept its bundle from committing; only if the bundle was deferred
- * @param failedCall the innermost call that failed; only in a simulation on a network that traces
+ * @param failedCall the innermost call that failed; only on a network that traces. An aborted xT
+ *     has it once a trace has reproduced its failure
+ * @param servedCalls the calls from other rollups that the failed leg serves; only if the leg has
+ *     reverted without a reason in a simulation, and serves at most three
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record XtReason(
@@ -51,7 +54,8 @@ public record XtReason(
     @Nullable MailboxHeader missingMessage,
     @Nullable Wei missingTip,
     @Nullable Boolean blamed,
-    @Nullable FailedCall failedCall) {
+    @Nullable FailedCall failedCall,
+    @Nullable List<ServedCall> servedCalls) {
 
   /** The category of an xT's failure. */
   public enum Kind {
@@ -93,10 +97,32 @@ public record XtReason(
    * @param contract the contract's name; absent if its code is unknown
    * @param function the function's name, or its selector if it is unknown
    * @param error the decoded error, for people
+   * @param routeCall the call of a route that has led to it; absent outside a route
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record FailedCall(
-      ChainId chainId, Address address, @Nullable String contract, String function, String error) {}
+      ChainId chainId,
+      Address address,
+      @Nullable String contract,
+      String function,
+      String error,
+      @Nullable RouteCall routeCall) {}
+
+  /**
+   * One of the calls that the token bridge makes for a route on its destination.
+   *
+   * @param number its position from 1, counting the calls of reserves too
+   * @param function the function's name, or its selector if it is unknown
+   */
+  public record RouteCall(int number, String function) {}
+
+  /**
+   * A call that another rollup makes in a leg.
+   *
+   * @param to the called account
+   * @param selector the first bytes of its calldata, four at most
+   */
+  public record ServedCall(Address to, Bytes selector) {}
 
   public XtReason {
     chains = List.copyOf(chains);
@@ -104,6 +130,15 @@ public record XtReason(
 
   /** Returns this reason with the call in which the failure began. */
   public XtReason with(FailedCall call) {
+    return with(call, servedCalls);
+  }
+
+  /** Returns this reason with the calls that the failed leg serves. */
+  public XtReason withServedCalls(List<ServedCall> calls) {
+    return with(failedCall, calls.isEmpty() ? null : List.copyOf(calls));
+  }
+
+  private XtReason with(@Nullable FailedCall call, @Nullable List<ServedCall> served) {
     return new XtReason(
         kind,
         summary,
@@ -115,6 +150,7 @@ public record XtReason(
         missingMessage,
         missingTip,
         blamed,
-        call);
+        call,
+        served);
   }
 }

@@ -152,9 +152,14 @@ public final class TraceCommand implements Callable<Integer> {
       line("No transaction failed.");
     } else if (failed != null) {
       var contract = requireNonNullElse(failed.contract(), failed.address().toString());
+      var step = failed.routeCall();
+      var inRoute =
+          step == null
+              ? ""
+              : ", in call %d of the route, %s".formatted(step.number(), step.function());
       line(
-          "%s.%s failed on rollup %s: %s"
-              .formatted(contract, failed.function(), failed.chainId(), failed.error()));
+          "%s.%s failed on rollup %s%s: %s"
+              .formatted(contract, failed.function(), failed.chainId(), inRoute, failed.error()));
     } else {
       line(reason.summary());
     }
