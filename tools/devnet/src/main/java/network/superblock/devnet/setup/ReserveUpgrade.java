@@ -1,8 +1,5 @@
 package network.superblock.devnet.setup;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
-
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,11 +57,7 @@ public final class ReserveUpgrade {
     progress.accept("opening %d reserves for ether and GOLD".formatted(missing.size()));
     var upgrade = new ReserveUpgrade(network);
     try {
-      missing.stream()
-          .filter(upgrade::lacksWrappers)
-          .collect(groupingBy(it -> List.of(it.peer(), it.chain()), LinkedHashMap::new, toList()))
-          .values()
-          .forEach(upgrade::bridgeWrappers);
+      missing.stream().filter(upgrade::lacksWrappers).forEach(upgrade::bridgeWrappers);
       var sent = new LinkedHashMap<Hash32, NodeClient>();
       for (var reserve : missing) {
         var rollup = network.rollup(reserve.chain());
@@ -83,21 +76,18 @@ public final class ReserveUpgrade {
         || rollup.read(reserve.wrapper(), TokenContract.balanceOf(reserve.address())).signum() == 0;
   }
 
-  /** Sends the reserves between two rollups their wrappers in one xT. */
-  private void bridgeWrappers(List<DevReserve> reserves) {
+  /** Sends a reserve its wrappers. Only one transaction of a leg may call the other rollup. */
+  private void bridgeWrappers(DevReserve reserve) {
     var from = PAYER.address();
+    var stock = stockOf(reserve);
     var calls = new ArrayList<UnsignedCall>();
-    for (var reserve : reserves) {
-      var stock = stockOf(reserve);
-      if (!reserve.isEther()) {
-        calls.add(UnsignedCall.of(from, reserve.token(), TokenContract.approve(BRIDGE, stock)));
-      }
-      var send = BridgeContract.send(reserve.chain(), reserve.token(), stock, reserve.address());
-      var value = reserve.isEther() ? stock.toString() : null;
-      calls.add(new UnsignedCall(from, BRIDGE, value, send, null, null, null));
+    if (!reserve.isEther()) {
+      calls.add(UnsignedCall.of(from, reserve.token(), TokenContract.approve(BRIDGE, stock)));
     }
-    var xt =
-        new UnsignedXt(List.of(new UnsignedLeg(reserves.getFirst().peer(), calls)), null, from);
+    var send = BridgeContract.send(reserve.chain(), reserve.token(), stock, reserve.address());
+    var value = reserve.isEther() ? new Wei(stock) : Wei.ZERO;
+    calls.add(UnsignedCall.of(from, BRIDGE, send).withValue(value));
+    var xt = new UnsignedXt(List.of(new UnsignedLeg(reserve.peer(), calls)), null, from);
     var signer =
         new XtSigner(ChainSetup.ON_ROLLUPS.mailbox(), List.of(PAYER.signingKey()), new WallClock())
             .allowingUnsafeAlone();
