@@ -2,11 +2,14 @@
 import { QueryClient, QueryClientProvider, useMutation, useQuery } from '@tanstack/react-query';
 import { createRoot } from 'react-dom/client';
 import {
-  type Address, BaseError, defineChain, encodeFunctionData, erc20Abi, formatEther, maxUint256, maxUint40, parseAbi,
-  parseEther, zeroAddress,
+  type Address, BaseError, ContractFunctionRevertedError, type Hash, defineChain, encodeFunctionData, erc20Abi,
+  formatEther, maxUint256, maxUint40, parseAbi, parseEther, zeroAddress,
 } from 'viem';
-import { WagmiProvider, createConfig, http, injected, useConnect, useConnection, useReadContract } from 'wagmi';
-import { readContract, simulateContract, switchChain, waitForTransactionReceipt, writeContract } from 'wagmi/actions';
+import { waitForTransactionReceipt } from 'viem/actions';
+import {
+  WagmiProvider, createConfig, http, injected, useConnect, useConnection, useConnectors, useReadContract,
+} from 'wagmi';
+import { readContract, simulateContract, switchChain, writeContract } from 'wagmi/actions';
 import deployment from './deployment.json';
 
 const [A, B] = [77777n, 88888n];
@@ -29,6 +32,7 @@ const bridge = {
     'function accountOf(uint256 chainId, address owner) view returns (address)',
     'struct Call { address target; address token; uint256 amount; uint16 amountAt; bytes data; }',
     'function sendAndCall((uint256,address,uint256,Call[],uint256,address,uint256,address)) payable returns (uint256)',
+    'error ReturnedTooLittle(uint256 returned, uint256 minimum)',
   ]),
 };
 // These belong to a reserve and to Uniswap.
@@ -65,7 +69,26 @@ async function getQuote(user: Address) {
 }
 
 const shown = (amount: bigint) => Number(formatEther(amount)).toLocaleString('en-US', { maximumFractionDigits: 5 });
-const explain = (error: Error) => (error instanceof BaseError ? error.shortMessage : error.message);
+
+function explain(error: Error): string {
+  if (!(error instanceof BaseError)) return error.message;
+  const revert = error.walk((cause) => cause instanceof ContractFunctionRevertedError);
+  const data = (revert as ContractFunctionRevertedError | null)?.data;
+  if (data?.errorName !== 'ReturnedTooLittle') return error.shortMessage;
+  const [offered, wanted] = (data.args as bigint[]).map(shown);
+  return `You would get only ${offered} GOLD, and you asked for at least ${wanted}. Nothing was paid.`;
+}
+
+/** Waits for a transaction, or for the one with which the wallet replaces it, and says what has happened. */
+async function outcomeOf(hash: Hash): Promise<string> {
+  let isCancelled = false;
+  const { status, blockNumber } = await waitForTransactionReceipt(config.getClient(), {
+    hash, timeout: 0, onReplaced: ({ reason }) => { isCancelled = reason !== 'repriced'; },
+  });
+  if (isCancelled) return 'You cancelled the transaction. Nothing was bought.';
+  if (status === 'reverted') return 'The transaction failed. Nothing was bought, and you paid only for its gas.';
+  return `Your transaction is in block ${blockNumber}.`;
+}
 
 function Swap({ user }: { user: Address }) {
   const { data: gold } = useReadContract({ address: at.gold, abi: erc20Abi, functionName: 'balanceOf', args: [user] });
@@ -73,11 +96,13 @@ function Swap({ user }: { user: Address }) {
   const send = useMutation({
     mutationFn: async () => {
       await switchChain(config, { chainId: chain.id });
+      // A wallet would hide the reason for which the swap fails.
+      await simulateContract(config, quote!.request);
       return writeContract(config, quote!.request);
     },
   });
   const swap = useMutation({
-    mutationFn: async () => waitForTransactionReceipt(config, { hash: await send.mutateAsync() }),
+    mutationFn: async () => outcomeOf(await send.mutateAsync()),
     onSettled: () => queries.invalidateQueries(),
   });
   const offer = quote && `${shown(quote.arrives)} ETH arrive on rollup ${B}, and buy ${shown(quote.bought)} GOLD.`;
@@ -87,7 +112,7 @@ function Swap({ user }: { user: Address }) {
       <p id="quote">{error ? explain(error) : offer ?? 'Asking for a quote…'}</p>
       <button id="swap" disabled={!quote || swap.isPending} onClick={() => swap.mutate()}>Pay {shown(PAID)} ETH</button>
       <div role="status">
-        <p>{swap.error ? explain(swap.error) : swap.data && `Your transaction is in block ${swap.data.blockNumber}.`}</p>
+        <p>{swap.error ? explain(swap.error) : swap.data}</p>
         {send.data && <a href={new URL(`/search?q=${send.data}`, deployment.url).href}>Open the explorer</a>}
       </div>
     </>
@@ -97,10 +122,12 @@ function Swap({ user }: { user: Address }) {
 function App() {
   const { address } = useConnection();
   const { mutate: connect, error } = useConnect();
+  // wagmi lists the wallets that announce themselves (EIP-6963) after the connector of `window.ethereum`.
+  const [plain, connector = plain] = useConnectors();
   if (address) return <Swap key={address} user={address} />;
   return (
     <>
-      <button id="connect" onClick={() => connect({ connector: config.connectors[0] })}>Connect your wallet</button>
+      <button id="connect" onClick={() => connect({ connector })}>Connect your wallet</button>
       {error && <p role="alert">No wallet has connected. Install or unlock one, and try again.</p>}
     </>
   );

@@ -2,6 +2,7 @@ package network.superblock.acceptance;
 
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.acceptance.browser.FirstApp;
+import network.superblock.acceptance.browser.FirstAppFailures;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,6 +24,7 @@ class SponsoredPageIT {
     try (var browser = Browser.start();
         var app = FirstApp.start(network, "sponsored")) {
       app.assertTheSponsoredPageSwapsIn(browser);
+      new FirstAppFailures(app, browser).assertTheSponsoredPageRecovers();
     }
   }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import network.superblock.ethereum.Address;
 import org.openqa.selenium.By;
 
-/** Checks what the first app says after bad input, a reload or a failure. */
+/** Checks what the first app's two pages say after bad input, a reload or a failure. */
 public record FirstAppFailures(FirstApp app, Browser browser) {
 
   private static final String ON_ITS_WAY = "You have signed. The swap is on its way.";
@@ -39,6 +39,27 @@ public record FirstAppFailures(FirstApp app, Browser browser) {
       await write(b, { address: sold, abi: erc20Abi }, 'approve', uniswap, amount);
       const sale = [sold, bought, 3000, me, maxUint40, amount, 0n, 0n];
       await write(b, { address: uniswap, abi: swapRouter.abi }, 'exactInputSingle', sale);
+      """;
+
+  /** Lets a test send the page's next transaction, and notes when the page has found it. */
+  private static final String INTERCEPT_TRANSACTION =
+      """
+      const [wallet, original] = [ethereum.request, fetch];
+      ethereum.request = (call) => call.method !== 'eth_sendTransaction' ? wallet(call)
+        : new Promise((resolve) => Object.assign(window, { asked: JSON.stringify(call.params[0]), resolve }));
+      window.fetch = async (url, options) => {
+        const response = await original(url, options);
+        const isLookup = `${options?.body}`.includes('eth_getTransactionByHash');
+        if (isLookup && (await response.clone().json()).result) window.isFound = true;
+        return response;
+      };
+      """;
+
+  private static final String CANCEL =
+      """
+      const nothing = { to: account.address, gas: 21_000n, ...fees('40') };
+      await user.sendTransaction({ ...nothing, nonce: nonce + 1 });
+      await user.sendTransaction({ ...nothing, nonce });
       """;
 
   /** Continues on the first page after {@link FirstApp#assertSwapsAndRefusesIn}. */
@@ -108,6 +129,65 @@ public record FirstAppFailures(FirstApp app, Browser browser) {
 
     FirstApp.swap(browser, "");
     browser.awaitParts(".done p", "You swapped 10 GOLD for 0.081");
+  }
+
+  /** Continues on the second page after {@link FirstApp#assertTheSponsoredPageSwapsIn}. */
+  public void assertTheSponsoredPageRecovers() throws Exception {
+    browser.visit(app.pageUrl());
+    browser.awaitParts("#quote", "and buy 9.9");
+    var gold = app.gold();
+    app.runScript(TRADE.formatted("weth", "gold", 10));
+    pay();
+    browser.awaitParts("[role=status]", "You would get only 8.", "Nothing was paid.");
+    browser.awaitParts("#quote", "and buy 8.");
+
+    execute(INTERCEPT_TRANSACTION);
+    pay();
+    browser.await().until(() -> isTrue("'asked' in window"));
+    var hash = sendPending(String.valueOf(browser.driver().executeScript("return asked")));
+    execute("resolve('%s')".formatted(hash));
+    browser.await().until(() -> isTrue("'isFound' in window"));
+    runAsTheUser(CANCEL);
+    browser.awaitText("[role=status] p", "You cancelled the transaction. Nothing was bought.");
+    assertThat(app.gold()).isEqualTo(gold);
+  }
+
+  /** Sends a transaction after a gap in the nonces, so that it stays pending. Returns its hash. */
+  private String sendPending(String transaction) throws Exception {
+    return runAsTheUser(
+        """
+        const { to, data, value } = %s;
+        const swap = { to, data, value: BigInt(value), gas: 2_000_000n, ...fees('20') };
+        console.log(await user.sendTransaction({ ...swap, nonce: nonce + 1 }));
+        """
+            .formatted(transaction));
+  }
+
+  private String runAsTheUser(String script) throws Exception {
+    var whole =
+        """
+        import { createWalletClient, http, parseGwei, publicActions } from 'viem';
+        import { privateKeyToAccount } from 'viem/accounts';
+        import { a, network } from './devnet.mjs';
+        const account = privateKeyToAccount('%s');
+        const transport = http(new URL('/wallet/77777', network.url).href);
+        const user = createWalletClient({ account, chain: a.chain, transport }).extend(publicActions);
+        const nonce = await user.getTransactionCount(account);
+        const fees = (gwei) => ({ maxFeePerGas: parseGwei(gwei), maxPriorityFeePerGas: parseGwei(gwei) });
+        %s
+        """
+            .formatted(app.user().privateKey(), script);
+    return app.runScript(whole).strip();
+  }
+
+  private void pay() {
+    var button = browser.driver().findElement(By.id("swap"));
+    browser.await().until(button::isEnabled);
+    button.click();
+  }
+
+  private boolean isTrue(String expression) {
+    return Boolean.TRUE.equals(browser.driver().executeScript("return " + expression));
   }
 
   private void execute(String script) {
