@@ -88,6 +88,7 @@ class UpgradeIT {
   }
 
   @Test
+  @Tag("nightly")
   @Timeout(900)
   void aReleasedDevnetGainsItsReservesOnce() throws Exception {
     var data = folder.resolve("network");
