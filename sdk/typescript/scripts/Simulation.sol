@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.4;
 
-// `quoteRoute` puts this code into a rollup's state for one `eth_call`. It is never deployed.
+// `quoteRoute` puts this code into a rollup's state for a simulation. It is never deployed.
 
 /// @title Replaces the proxy through which another rollup's bridge calls this rollup's.
 contract BridgeProxyStub {

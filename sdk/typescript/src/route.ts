@@ -92,10 +92,10 @@ export type RouteQuote = {
   /** How much of `spend.token` comes home unspent. */
   change: bigint;
   /**
-   * What the route adds to the user's account on the destination: ether, and each ERC-20 or ERC-721 token whose address
-   * appears in the route. The amount of an ERC-721 is a number of tokens.
+   * What the route adds to the user's account on the destination. The amount of an ERC-721 is a number of tokens, and
+   * only an ERC-1155 token has an `id`.
    */
-  leftBehind: { token: Address; amount: bigint }[];
+  leftBehind: { token: Address; id?: bigint; amount: bigint }[];
 };
 
 type BridgeArgs = ContractFunctionArgs<typeof bridgeAbi, 'payable', 'sendAndCall'>;

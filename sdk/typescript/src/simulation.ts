@@ -1,24 +1,22 @@
-// Simulates a route on its destination alone, with one `eth_call`. A stub in the place of the source bridge's proxy
-// delivers the bridge's own message, so the real bridge mints the input and the sender needs no funds.
+// Simulates a route on its destination alone. A stub in the place of the source bridge's proxy delivers the bridge's
+// own message, so the real bridge mints the input and the sender needs no funds.
 import {
-  type Abi, type Address, BaseError, type Hex, concat, decodeFunctionResult, encodeFunctionData, encodePacked, erc20Abi,
-  getAddress, hexToBigInt, isHex, maxUint256, size, slice, zeroAddress, zeroHash,
+  type Abi, type Address, BaseError, type Hex, type Log, concat, decodeFunctionResult, encodeFunctionData, encodePacked,
+  erc20Abi, erc1155Abi, getAddress, hexToBigInt, isAddressEqual, isHex, maxUint256, pad, parseEventLogs, size, slice,
+  zeroAddress, zeroHash,
 } from 'viem';
 import type { Owner } from './account.js';
 import { type Reason, XtFailedError } from './errors.js';
 import { bridgeAbi, bridgeProxyStub, mailboxStub, routerAbi } from './generated.js';
 import { type Network, getAddresses, rollupClient } from './network.js';
 import type { Plan, RouteToken } from './plan.js';
+import type { RouteQuote } from './route.js';
 import type { BridgeCall } from './steps.js';
 import { hasCode, remembered } from './versions.js';
 import { absent, isOutage } from './wallet.js';
 
-/** Bounds the gas of reading balances. */
-const MAX_TOKENS = 128;
-
-/** Matches an ABI-encoded address. Unlike an amount, it has bits in its first eight bytes and in its last four. */
-const ENCODED_ADDRESS = /^0{24}(?!0{16})[0-9a-f]{32}(?!0{8})[0-9a-f]{8}$/;
-
+type CallLog = Pick<Log, 'address' | 'topics' | 'data'> & { topics: Hex[] };
+type Gain = RouteQuote['leftBehind'][number];
 type Simulated = Plan & { spend: { amount: bigint }; calls: BridgeCall[]; abi: Abi };
 
 /** Returns what the bridge would send home of the output and of the input, and what the account would gain. */
@@ -32,20 +30,26 @@ export async function simulate(network: Network, sender: Owner, chainId: number,
     })),
     introductionOf(network, chainId, route),
   ]);
-  const tokens = tokensIn(route);
   const messages = [...introduction, messageOf(sender, chainId, route)];
-  const { data = '0x' } = await rollup.call({
-    to: proxy,
-    data: encodeFunctionData({ abi: bridgeProxyStub.abi, args: [bridge, messages, account, tokens] }),
-    stateOverride: [{ address: proxy, code: bridgeProxyStub.code }, { address: mailbox, code: mailboxStub.code }],
-  }).catch((error) => {
+  const call = (tokens: Address[]) => ({
+    to: proxy, data: encodeFunctionData({ abi: bridgeProxyStub.abi, args: [bridge, messages, account, tokens] }),
+  });
+  const stubs = { [proxy]: { code: bridgeProxyStub.code }, [mailbox]: { code: mailboxStub.code } };
+  // The logs show which tokens the account may gain, and its balances show how much.
+  const logs = await rollup.request<{ Parameters: unknown[]; ReturnType: CallLog[] }>({
+    method: 'superblock_getCallLogs', params: [call([]), 'latest', stubs],
+  });
+  const tokens = tokensIn(route, logs);
+  const stateOverride = Object.entries(stubs).map(([address, { code }]) => ({ address: address as Address, code }));
+  const { data = '0x' } = await rollup.call({ ...call(tokens), stateOverride }).catch((error) => {
     throw explained(error, chainId, abi);
   });
   const [response, gains] = decodeFunctionResult({ abi: bridgeProxyStub.abi, data });
   return {
     brought: hexToBigInt(slice(response, 0, 32)),
     unspent: hexToBigInt(slice(response, 32, 64)),
-    gains: tokens.map((token, index) => ({ token, amount: gains[index] })).filter(({ amount }) => amount > 0n),
+    gains: [...tokens.map((token, index) => ({ token, amount: gains[index] })), ...erc1155Gains(account, logs)]
+      .filter(({ amount }) => amount > 0n),
   };
 }
 
@@ -77,17 +81,28 @@ function messageOf({ home, owner }: Owner, chainId: number, { input, output = in
   ]);
 }
 
-/** Lists every address of a route that could be a token. A public node gives no logs that would name others. */
-function tokensIn({ input, output, entry, exit, calls }: Simulated): Address[] {
+/** Lists the tokens that a route names, and the contracts whose events name its account. */
+function tokensIn({ input, output, entry, exit, calls, account }: Simulated, logs: CallLog[]): Address[] {
   const named = [zeroAddress, input.there, output?.there, entry?.to, exit?.from].filter((token) => token !== undefined);
-  const all = [...named, ...calls.flatMap(({ token, target }) => [token, target]), ...calls.flatMap(addressesIn)];
-  return [...new Set(all.map((address) => getAddress(address)))].slice(0, MAX_TOKENS);
+  const mentioning = logs.filter(({ topics }) => topics.includes(pad(account).toLowerCase() as Hex));
+  const all = [...named, ...calls.map(({ token }) => token), ...mentioning.map(({ address }) => address)];
+  return [...new Set(all.map((address) => getAddress(address)))];
 }
 
-/** Finds the addresses in a call's data. Each nested call, as in a multicall, shifts the words by four bytes. */
-function addressesIn({ data }: BridgeCall): Address[] {
-  const words = Array.from({ length: size(data) / 4 }, (_, index) => data.slice(2 + 8 * index, 66 + 8 * index));
-  return words.filter((word) => ENCODED_ADDRESS.test(word)).map((word) => `0x${word.slice(24)}` as const);
+/** Sums the transfers of each ERC-1155 token to and from an account. */
+function erc1155Gains(account: Address, logs: CallLog[]): Gain[] {
+  const gains = new Map<string, Required<Gain>>();
+  for (const { address, args } of parseEventLogs({ abi: erc1155Abi, logs: logs as Log[] })) {
+    if (!('from' in args)) continue;
+    const sign = BigInt(isAddressEqual(args.to, account)) - BigInt(isAddressEqual(args.from, account));
+    const [ids, values] = 'ids' in args ? [args.ids, args.values] : [[args.id], [args.value]];
+    ids.forEach((id, index) => {
+      const key = `${address} ${id}`;
+      const amount = (gains.get(key)?.amount ?? 0n) + sign * (values[index] ?? 0n);
+      gains.set(key, { token: getAddress(address), id, amount });
+    });
+  }
+  return [...gains.values()];
 }
 
 /** Turns a revert into the error that the same failure has in an xT. */

@@ -88,8 +88,18 @@ after(() => {
   for (const rollup of [a, b]) rollup.stop();
 });
 
+const logsOf = ({ error, logs = [], calls = [] }) => (error ? [] : [...logs, ...calls.flatMap(logsOf)]);
+
+/** Plays a rollup's sequencer in front of its anvil. */
 export const forwardTo = (rollup) => (body) => async (response) => {
   const headers = { 'Content-Type': 'application/json' };
+  if (body.method === 'superblock_getCallLogs') {
+    const [call, block, stateOverrides] = body.params;
+    const options = { tracer: 'callTracer', tracerConfig: { withLog: true }, stateOverrides };
+    const result = logsOf(await rollup.request({ method: 'debug_traceCall', params: [call, block, options] }));
+    response.writeHead(200, headers).end(JSON.stringify({ jsonrpc: '2.0', id: body.id, result }));
+    return;
+  }
   const reply = fetch(rollup.transport.url, { method: 'POST', headers, body: JSON.stringify(body) });
   response.writeHead(200, headers).end(await reply.then((it) => it.text()).catch(() => ''));
 };

@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  createClient, encodeDeployData, encodeFunctionData, getAddress, http, keccak256, pad, parseEther, toHex, zeroAddress,
+  createClient, encodeDeployData, encodeFunctionData, getAddress, http, keccak256, maxUint256, pad, parseEther, toHex,
+  zeroAddress,
 } from 'viem';
 import { privateKeyToAddress } from 'viem/accounts';
 import {
@@ -121,6 +122,14 @@ test("a quote shows proceeds that the route does not bring home, and a token's f
 
   assert.deepEqual(await client.quoteRoute(route),
     { spent: 5n, returned: 0n, change: 2n, leftBehind: [{ token: goldOnB, amount: 6n }] });
+});
+
+test('a quote lists a token that the route never names, and ERC-1155 tokens', async (t) => {
+  const { client } = await connect(t);
+  const calls = () => [atShop('reward', maxUint256 ^ BigInt(item))];
+
+  assert.deepEqual((await client.quoteRoute({ chainId: B, calls })).leftBehind,
+    [{ token: item, amount: 3n }, { token: shop, id: 5n, amount: 5n }]);
 });
 
 test('a route without calls withdraws the whole balance through a reserve', async (t) => {

@@ -9,6 +9,7 @@ import static network.superblock.sequencer.TestRollup.ALICE;
 import static network.superblock.sequencer.TestRollup.BOB;
 import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.math.BigInteger;
@@ -22,10 +23,12 @@ import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.simulation.CrossingCheck;
+import network.superblock.clients.simulation.TracedCall;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.rlp.MalformedRlpException;
@@ -56,6 +59,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.web3j.crypto.ContractUtils;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
@@ -442,9 +446,25 @@ abstract class HostileLegsContract {
   }
 
   private boolean crosses(InitCode program) {
+    return CrossingCheck.crosses(rollup.client(), rollup.mailbox(), callOf(program).add("pending"));
+  }
+
+  @Test
+  void aCallOutsideAnXtHasLogsUnlessItRevertsOrPassesTooMuchData() {
+    assertThat(logsOf(legs.program().add("5f5fa0"))).hasSize(1);
+    assertThat(logsOf(legs.program().add("5f5fa0").revert())).isEmpty();
+    assertThatThrownBy(() -> logsOf(legs.program().calls(0xbeef, 20, 60_000)))
+        .hasMessageContaining("passes more than 1048576 bytes");
+  }
+
+  private List<ContractLog> logsOf(InitCode program) {
+    return TracedCall.logsOnHead(rollup.client(), callOf(program));
+  }
+
+  private static ArrayNode callOf(InitCode program) {
     var parameters = JsonNodeFactory.instance.arrayNode();
     parameters.addObject().put("input", program.bytes().toString()).put("gas", "0x100000");
-    return CrossingCheck.crosses(rollup.client(), rollup.mailbox(), parameters.add("pending"));
+    return parameters;
   }
 
   @Test

@@ -82,6 +82,20 @@ class PublicCallsOnGethIT {
     assertThat(estimate.toString()).contains("exceeds allowance (16777216)");
   }
 
+  @Test
+  void returnsTheLogsOfACallOnTheLatestBlock() {
+    var emitsTopicSeven = codeAt(TARGET, "0x600760015fa1");
+
+    var logs = sequencer.call("superblock_getCallLogs", CALL, "latest", emitsTopicSeven);
+
+    assertThat(logs.required("result")).hasSize(1);
+    assertThat(logs.at("/result/0/address").asString()).isEqualTo(TARGET);
+    assertThat(logs.at("/result/0/data").asString()).isEqualTo("0x00");
+    assertThat(logs.at("/result/0/topics/0").asString()).isEqualTo("0x%064x".formatted(7));
+    assertThat(sequencer.call("superblock_getCallLogs", CALL, "0x0").toString())
+        .contains("must be latest");
+  }
+
   private static Map<String, ?> codeAt(String address, String code) {
     return Map.of(address, Map.of("code", code));
   }

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.simulation.CrossingCheck;
+import network.superblock.clients.simulation.TracedCall;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.service.jsonrpc.FairCalls;
@@ -202,6 +203,27 @@ public final class PublicCalls {
         () ->
             BooleanNode.valueOf(
                 CrossingCheck.crosses(clients.forExecution(), mailbox, parameters)));
+  }
+
+  /**
+   * Returns the logs of a user's call on the latest block, under the limits of {@code eth_call}.
+   */
+  public Mono<JsonNode> logsOfCall(Caller caller, ArrayNode parameters) {
+    WorkLimits.apply("eth_call", parameters);
+    if (parameters.hasNonNull(1) && !parameters.get(1).asString("").equals("latest")) {
+      throw JsonRpcException.invalidParams("invalid argument 1: the block must be latest");
+    }
+    return execute(
+        caller,
+        () -> {
+          var response = parameters.arrayNode();
+          for (var log : TracedCall.logsOnHead(clients.forExecution(), parameters)) {
+            var entry = response.addObject().put("address", log.contract().toString());
+            var topics = entry.put("data", log.data().toString()).putArray("topics");
+            log.topics().forEach(topic -> topics.add(topic.toString()));
+          }
+          return response;
+        });
   }
 
   /**

@@ -81,6 +81,7 @@ final class RpcMethods {
       case SimulationJson.BUNDLE_METHOD -> plan(caller, given.path(0));
       case MailboxContract.CROSSING_METHOD ->
           withoutSettledTags(caller, given).flatMap(it -> calls.crosses(caller, mailbox, it));
+      case "superblock_getCallLogs" -> calls.logsOfCall(caller, given);
       case AnnouncedBlock.METHOD -> calls.read(caller, simulations::nextBlock);
       case "superblock_getNetwork" ->
           Mono.just(
