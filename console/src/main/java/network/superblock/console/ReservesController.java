@@ -39,7 +39,7 @@ class ReservesController {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int CALLS_PER_ROLLUP = 4;
 
-  /** What never changes in a reserve. */
+  /** The immutable terms of a reserve, which are cached longer than its stock. */
   private record Terms(Address wrapper, Address local, Address funder, long fee) {}
 
   private interface Decoder<T> {
