@@ -141,7 +141,7 @@ class JsonRpcIT {
     sequencer.call("eth_chainId");
     var calls = sequencer.service().client().actuator().metric("superblock.rpc.calls");
     assertThat(calls.availableTags().toString())
-        .contains("forwarded")
+        .contains("forwarded:eth_chainId")
         .doesNotContain("eth_invented");
   }
 

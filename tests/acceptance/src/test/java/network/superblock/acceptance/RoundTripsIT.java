@@ -6,11 +6,14 @@ import static network.superblock.acceptance.TestDevnet.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.UnsignedXt;
@@ -47,13 +50,24 @@ class RoundTripsIT {
   private static final Address USER = Accounts.user(4).address();
   private static final Address TOKEN = RollupView.CONTRACTS.token();
 
+  private static final String SIMULATIONS = "superblock_queue_(quote_rounds|solo_simulations).*";
+
+  /**
+   * The calls that follow the clock, so that a slow request always overlaps some. The relayer polls
+   * for blocks and logs four times a second, and the queue asks for each block's announcement.
+   */
+  private static final String PERIODIC = "eth_getBlockByNumber|eth_getLogs|superblock_getNextBlock";
+
+  private static final String EXCHANGES =
+      "(?!.*:(%s)\").*(node=\"sequencer-|\"forwarded[^\"]*\",node=\"l2).*".formatted(PERIODIC);
+
   private final TestDevnet network;
   private final SuperblockClient client;
 
   /**
    * The work for one request.
    *
-   * @param simulations the executions of a leg
+   * @param simulations the executions of a leg for a quote, and the solo simulations of an xT
    * @param exchanges the queue's calls to sequencers, and the calls that those forward to their
    *     execution clients
    */
@@ -215,8 +229,8 @@ class RoundTripsIT {
   }
 
   private long statementsOfTheQueue() {
-    var metrics = new RunningService(network.devnet().endpoints().xtQueueService()).prometheus();
-    return sum(metrics.lines().toList(), "spring_data_repository_invocations_seconds_count.*");
+    var queue = Stream.of(network.devnet().endpoints().xtQueueService());
+    return sum(countersOf(queue, "spring_data_repository_invocations_seconds"), ".*");
   }
 
   private void assertSimulations(long count, Runnable request) {
@@ -224,42 +238,50 @@ class RoundTripsIT {
   }
 
   /**
-   * Repeats the request until one run stays within the bound. Polls and each block's announcement
-   * only add calls, so no run passes if the request itself needs more.
+   * Repeats the request until one run stays within the bound. The reads that services repeat every
+   * few seconds only add calls, so no run passes if the request itself needs more.
    */
   private void assertAtMost(Work bound, Runnable request) {
     Await.within(LIMIT)
         .untilAsserted(() -> {
-          var before = workSoFar();
+          var before = counters();
           request.run();
-          var after = workSoFar();
-          assertThat(after.simulations() - before.simulations())
-              .as("simulations")
-              .isEqualTo(bound.simulations());
-          assertThat(after.exchanges() - before.exchanges())
-              .as("exchanges")
+          var added = counters();
+          before.forEach((series, count) -> added.merge(series, -count, Long::sum));
+          added.values().removeIf(count -> count == 0);
+          assertThat(sum(added, SIMULATIONS)).as("simulations").isEqualTo(bound.simulations());
+          assertThat(sum(added, EXCHANGES))
+              .as("exchanges among %s", added)
               .isBetween(1L, bound.exchanges());
         });
   }
 
-  private Work workSoFar() {
+  /** Reads the counters of the queue and the sequencers, by their names and labels. */
+  private Map<String, Long> counters() {
     var endpoints = network.devnet().endpoints();
-    var metrics =
+    return countersOf(
         Stream.concat(
-                Stream.of(endpoints.xtQueueService()), endpoints.sequencers().values().stream())
-            .flatMap(service -> new RunningService(service).prometheus().lines())
-            .toList();
-    return new Work(
-        sum(metrics, "superblock_queue_quote_rounds_total.*"),
-        sum(
-            metrics,
-            "superblock_rpc_calls_seconds_count.*(node=\"sequencer-|forwarded\",node=\"l2).*"));
+            Stream.of(endpoints.xtQueueService()), endpoints.sequencers().values().stream()),
+        "superblock_queue_quote_rounds,superblock_queue_solo_simulations,superblock_rpc_calls_seconds");
   }
 
-  private static long sum(List<String> metrics, String pattern) {
-    return metrics.stream()
-        .filter(line -> line.matches(pattern))
-        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+  private static Map<String, Long> countersOf(Stream<URI> services, String names) {
+    var path = "/actuator/prometheus?includedNames=" + names;
+    return services
+        .flatMap(service -> new RunningService(service).raw().get(path).text().lines())
+        .filter(line -> line.matches("\\w+_(count|total)\\b.*"))
+        .collect(
+            Collectors.toMap(
+                line -> line.substring(0, line.lastIndexOf(' ')),
+                line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))),
+                Long::sum,
+                TreeMap::new));
+  }
+
+  private static long sum(Map<String, Long> counters, String pattern) {
+    return counters.entrySet().stream()
+        .filter(it -> it.getKey().matches(pattern))
+        .mapToLong(Map.Entry::getValue)
         .sum();
   }
 }

@@ -66,28 +66,32 @@ final class ResilientCallGuard implements CallGuard {
     return run(
         switch (kind) {
           case IDEMPOTENT ->
-              retry.decorateCallable(circuitBreaker.decorateCallable(timed(method, attempt)));
-          case ONCE -> circuitBreaker.decorateCallable(timed(method, attempt));
-          // Forwarded user requests skip the circuit breaker, and share one metric tag.
-          case FORWARDED -> timed("forwarded", attempt);
+              retry.decorateCallable(
+                  circuitBreaker.decorateCallable(timed(method, method, attempt)));
+          case ONCE -> circuitBreaker.decorateCallable(timed(method, method, attempt));
+          // Forwarded user requests skip the circuit breaker. Users can invent methods, so a tag
+          // names one only if the node has returned a result for it.
+          case FORWARDED -> timed("forwarded:" + method, "forwarded", attempt);
         });
   }
 
-  private <T> Callable<T> timed(String method, Attempt<T> attempt) {
+  private <T> Callable<T> timed(String ifSucceeded, String ifFailed, Attempt<T> attempt) {
     return () -> {
       var sample = Timer.start(meters);
-      var response = "result";
       try {
-        return attempt.run();
+        var result = attempt.run();
+        sample.stop(timer(ifSucceeded, "result"));
+        return result;
       } catch (Exception e) {
-        response = hasResponded(e) ? "error" : "none";
+        sample.stop(timer(ifFailed, hasResponded(e) ? "error" : "none"));
         throw e;
-      } finally {
-        sample.stop(
-            meters.timer(
-                "superblock.rpc.calls", "node", name, "method", method, "response", response));
       }
     };
+  }
+
+  private Timer timer(String method, String response) {
+    return meters.timer(
+        "superblock.rpc.calls", "node", name, "method", method, "response", response);
   }
 
   private <T> T run(Callable<T> call) {
