@@ -106,8 +106,7 @@ public final class BundleSimulator {
     for (var leg : round.legs()) {
       var prepared = prepareNew(leg, round.block());
       var calls = new ArrayList<>(callsOf(prepared));
-      if (!calls.isEmpty()
-          && !SponsoredTxForm.withoutSponsoredTx(leg.transactions()).equals(leg.transactions())) {
+      if (!calls.isEmpty() && SponsoredTxForm.hasSponsoredTx(leg.transactions())) {
         sponsoredTxs.put(legs.size(), calls.removeLast());
       }
       calls.forEach(call -> senders.add(call.sender()));

@@ -40,10 +40,13 @@ public final class SponsoredTxForm {
 
   /** Returns a valid leg's transactions, omitting the sponsored transaction if there is one. */
   public static List<Bytes> withoutSponsoredTx(List<Bytes> leg) {
+    return hasSponsoredTx(leg) ? leg.subList(0, INDEX) : leg;
+  }
+
+  /** Returns whether a valid leg ends with a sponsored transaction. */
+  public static boolean hasSponsoredTx(List<Bytes> leg) {
     return leg.size() == INDEX + 1
-            && !lastEntryOf(leg.getFirst()).equals(lastEntryOf(leg.getLast()))
-        ? leg.subList(0, INDEX)
-        : leg;
+        && !lastEntryOf(leg.getFirst()).equals(lastEntryOf(leg.getLast()));
   }
 
   private static Optional<AccessListEntry> lastEntryOf(Bytes raw) {

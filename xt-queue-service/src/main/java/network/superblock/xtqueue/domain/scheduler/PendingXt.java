@@ -13,6 +13,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.SponsoredTxForm;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.Account;
@@ -110,7 +111,9 @@ final class PendingXt {
         chains.stream().flatMap(it -> signers.stream().map(by -> new Account(it, by))).toList();
     this.gas = LegBudget.gasLimitOf(xt);
     // A plan would reject such a leg anyway, because its `approve` call may hide a read.
-    var needsTrace = xt.transactions().stream().anyMatch(leg -> leg.transactions().size() > 1);
+    var needsTrace =
+        xt.transactions().stream()
+            .anyMatch(leg -> SponsoredTxForm.withoutSponsoredTx(leg.transactions()).size() > 1);
     this.solo = needsTrace ? new SoloState.Due(now) : new SoloState.NotNeeded();
   }
 

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.SponsoredTxForm;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Bundle;
@@ -127,7 +128,7 @@ public final class BundlePlanner {
         xts.getFirst().xt().transactions().stream().map(TransactionRequest::chain).toList();
     this.bases = bases;
     this.stopAt = stopAt;
-    this.all = xts.stream().map(it -> new Member(it, new Planner(chains, it.seeds()))).toList();
+    this.all = xts.stream().map(it -> new Member(it, plannerOf(it, chains))).toList();
     this.batch = new ArrayList<>(all);
     chains.forEach(chain -> ran.put(chain, 0));
     // If earlier simulations have found the messages that all first legs send, simulate the other
@@ -135,6 +136,17 @@ public final class BundlePlanner {
     if (xts.stream().noneMatch(it -> it.seeds().isEmpty())) {
       ran.putLast(chains.getFirst(), 0);
     }
+  }
+
+  private static Planner plannerOf(Candidate candidate, List<ChainId> chains) {
+    var planner = new Planner(chains, candidate.seeds());
+    for (var leg : candidate.xt().transactions()) {
+      // Admission has checked that only a call of the router precedes a sponsored transaction.
+      if (SponsoredTxForm.hasSponsoredTx(leg.transactions())) {
+        planner.assumeNoReads(leg.chain(), SponsoredTxForm.INDEX);
+      }
+    }
+    return planner;
   }
 
   /** Returns the bundle's next simulation on one rollup, or empty once planning is complete. */
