@@ -34,6 +34,10 @@ final class FollowedChain {
           Stream.concat(block.includedXts().stream(), block.broken().stream().map(BrokenXt::xt));
       return new Link(block.ref(), block.parentHash(), block.includedXts(), ended.toList());
     }
+
+    BlockRef parent() {
+      return new BlockRef(new BlockNumber(block.number().value() - 1), parentHash);
+    }
   }
 
   private enum Position {
@@ -83,6 +87,16 @@ final class FollowedChain {
   boolean contradicts(BlockRef block) {
     var link = links.get(block.number());
     return link != null && !link.block().equals(block);
+  }
+
+  /** Returns whether this is one of the processed blocks that are still in memory. */
+  boolean contains(BlockRef block) {
+    return links.containsKey(block.number()) && !contradicts(block);
+  }
+
+  /** Returns the canonical block below the processed blocks that are still in memory. */
+  BlockRef base() {
+    return links.isEmpty() ? tip : links.firstEntry().getValue().parent();
   }
 
   /** Forgets all processed blocks, and follows op-node's chain from the given block onwards. */
@@ -143,7 +157,7 @@ final class FollowedChain {
   void stepBack(Link last) {
     links.remove(tip.number());
     last.ended().forEach(ended::remove);
-    tip = new BlockRef(new BlockNumber(tip.number().value() - 1), last.parentHash());
+    tip = last.parent();
     locateTip();
   }
 

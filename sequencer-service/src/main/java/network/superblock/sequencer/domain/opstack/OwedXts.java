@@ -48,6 +48,7 @@ final class OwedXts {
   private final OutstandingXts outstanding;
   private final FollowedChain chain;
   private final Function<BlockRef, Optional<L2Block>> blocks;
+  private final LostAncestors ancestors;
 
   /** The reorged-out blocks, oldest first. */
   private final Deque<Source> dropped = new ArrayDeque<>();
@@ -74,6 +75,7 @@ final class OwedXts {
     this.outstanding = outstanding;
     this.chain = chain;
     this.blocks = blocks;
+    this.ancestors = new LostAncestors(chain, blocks);
   }
 
   /** Records a reorged-out block. Call for the newest block first. */
@@ -109,7 +111,12 @@ final class OwedXts {
       }
     }
     var sources = new ArrayList<>(dropped);
-    sources.addAll(later);
+    for (var source : later) {
+      ancestors
+          .of(source.block())
+          .ifPresent(refs -> refs.forEach(ref -> sources.add(new Source(ref, List.of()))));
+      sources.add(source);
+    }
     while (!sources.isEmpty() && sources.getLast().xts().isEmpty()) {
       sources.removeLast();
     }
@@ -147,25 +154,39 @@ final class OwedXts {
     return dropped.contains(source) || outstanding.wasDropped(source.block());
   }
 
-  /** Returns the next block to fetch from the block store in order to re-execute it. */
+  /** Returns whether only the block store has reported the block's loss, without its ancestors. */
+  private boolean wasLostUnseen(Source source) {
+    return outstanding.wasDropped(source.block()) && !dropped.contains(source);
+  }
+
+  /**
+   * Continues the search for lost blocks without xTs. Returns the next block to fetch from the
+   * block store, for that search or in order to re-execute it.
+   */
   Optional<BlockRef> missing() {
-    return all().stream()
-        .limit(LOOKAHEAD)
-        .map(Source::block)
-        .filter(block -> blocks.apply(block).isEmpty())
-        .findFirst();
+    var sources = all();
+    for (var source : sources.subList(0, Math.min(LOOKAHEAD, sources.size()))) {
+      var lacking =
+          chain.isAtHead() && wasLostUnseen(source)
+              ? ancestors.search(source.block(), source.equals(sources.getFirst()))
+              : Optional.<BlockRef>empty();
+      if (lacking.isPresent() || blocks.apply(source.block()).isEmpty()) {
+        return lacking.or(() -> Optional.of(source.block()));
+      }
+    }
+    return Optional.empty();
   }
 
   /**
    * Returns the command that re-executes the oldest committed xTs that the chain lacks. Empty if
-   * their original block is not cached, or if the chain has not reached its height, since a leg may
-   * depend on the block number.
+   * their original block is not cached, if its lost ancestors are not known yet, or if the chain
+   * has not reached its height, since a leg may depend on the block number.
    */
   Optional<Repeat> repeat(BlockAttributes attributes) {
     var sources = all();
     var first = sources.getFirst();
     var height = first.block().number().compareTo(attributes.number());
-    if (height > 0) {
+    if (height > 0 || (wasLostUnseen(first) && ancestors.of(first.block()).isEmpty())) {
       return Optional.empty();
     }
     var xts = first.xts().stream().filter(xt -> !failed.containsKey(xt)).toList();
@@ -249,11 +270,14 @@ final class OwedXts {
         later.forEach(it -> done.add(it.ref()));
       }
       dropped.removeIf(source -> done.contains(source.block()));
+      ancestors.replayed(done);
     } else {
       applyForeignBlock(block, held);
+      ancestors.replayed(Set.of(block.ref()));
     }
     if (hasExpired || sources.isEmpty()) {
       failed.clear();
+      ancestors.clear();
     }
     hasExpired = false;
     return block.withBroken(broken);

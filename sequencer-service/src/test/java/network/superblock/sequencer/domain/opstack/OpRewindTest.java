@@ -189,17 +189,51 @@ class OpRewindTest {
 
   @Test
   void learnsWhatIsLostFromTheBlockStoreAfterARestart() {
-    rollup.startSlot();
-    rollup.forgetOwnTopics();
-    node.rewindTo(2);
-    rollup.dropBlocks();
-    node.makeBlock();
-    rollup.restart();
-    node.startJob();
-    rollup.readTopics();
+    rewindAndRestart(2, node::makeBlock);
 
     assertThat(makeBlocks(3)).containsExactly("", "c", "new");
     assertThat(rollup.sent).filteredOn(RewindReport.class::isInstance).hasSize(1);
+  }
+
+  @Test
+  void replaysTheBlocksWithoutXtsAlsoAfterARestart() {
+    rewindAndRestart(1, () -> {});
+
+    assertThat(makeBlocks(5)).containsExactly("funds", "a b local", "", "c", "new");
+  }
+
+  @Test
+  void findsTheCommonBlockBelowThoseThatOpNodeHasDerivedBeforeARestart() {
+    rewindAndRestart(
+        1,
+        () -> {
+          for (var i = 0; i < 6; i++) {
+            node.makeBlockAlone("");
+          }
+          var before = rollup.blocksSent().size();
+          node.startJob();
+          rollup.blocksSent().stream().skip(before).forEach(rollup::accept);
+        });
+
+    assertThat(makeBlocks(4)).containsExactly("funds", "a b local", "c", "new");
+  }
+
+  @Test
+  void keepsAnXtsHeightIfTheLastProcessHasReplayedTheBlocksBeforeIt() {
+    rewindAndRestart(1, () -> assertThat(node.makeBlock()).isEqualTo("funds"));
+
+    assertThat(makeBlocks(4)).containsExactly("a b local", "", "c", "new");
+  }
+
+  private void rewindAndRestart(int common, Runnable beforeTheRestart) {
+    rollup.startSlot();
+    rollup.forgetOwnTopics();
+    node.rewindTo(common);
+    rollup.dropBlocks();
+    beforeTheRestart.run();
+    rollup.restart();
+    node.startJob();
+    rollup.readTopics();
   }
 
   @Test
