@@ -11,6 +11,7 @@ import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,6 +207,12 @@ class CallTraceIT {
                 .add(B, DEVELOPER.signingKey(), unsigned(B, ROUTER, serve))
                 .sign());
     network.waitFor(aborted, StatusName.ABORTED);
+    // Nobody has asked for the xT's trace yet.
+    Await.within(TestDevnet.LIMIT)
+        .untilAsserted(() ->
+            assertThat(requireNonNull(network.report(aborted).reason()).failedCall())
+                .extracting("contract", "function", "error")
+                .containsExactly("Stock", "take", "OutOfStock(wanted: 3, left: 2)"));
 
     // The stock has two left, so only the real transactions can show this.
     assertThat(superblock("trace", committed))
@@ -228,9 +235,6 @@ class CallTraceIT {
                 """));
     assertThat(superblock("trace", aborted).text())
         .startsWith("The xT is ABORTED. Rollup 88888 voted against it");
-    assertThat(requireNonNull(network.report(aborted).reason()).failedCall())
-        .extracting("contract", "function", "error")
-        .containsExactly("Stock", "take", "OutOfStock(wanted: 3, left: 2)");
     try (var browser = Browser.start()) {
       browser.visit(network.console().url().resolve("/xt/" + aborted));
       browser.awaitText(
@@ -267,6 +271,25 @@ class CallTraceIT {
       assertThat(browser.text("#trace")).doesNotContain(".mint(");
       browser.driver().findElement(By.id("trace-full")).click();
       browser.awaitParts("#trace", "GOLD.77777.mint(");
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void anXtKeepsItsCallTreeAfterAnvilHasPrunedItsState() {
+    var xt = network.submit(network.sign(Demo.BRIDGE, Accounts.user(4)));
+    network.waitFor(xt, StatusName.INCLUDED);
+    var fresh = superblock("trace", "--full", xt).text();
+    var prunedAt = node(A).height() + 130;
+
+    Await.within(Duration.ofSeconds(200)).until(() -> node(A).height() > prunedAt);
+
+    var old = superblock("trace", "--full", xt).text();
+    assertThat(old).isNotEqualTo(fresh).contains("No transaction failed.");
+    assertThat(callsIn(old)).isNotEmpty().isEqualTo(callsIn(fresh));
+    try (var browser = Browser.start()) {
+      browser.visit(network.console().url().resolve("/xt/" + xt));
+      browser.awaitParts("#trace", "TokenBridge.sendAndCall(", "Reserve.exchange(");
     }
   }
 

@@ -152,6 +152,9 @@ public interface ReportRepository extends Repository<XtRow, Long> {
   @Query(EVENTS + " ORDER BY e.id LIMIT :limit")
   Flux<EventRow> events(long after, int limit);
 
+  @Query(EVENTS + " AND e.id <= :last AND e.name = 'ABORTED' ORDER BY e.id DESC LIMIT :limit")
+  Flux<EventRow> latestAborts(long after, long last, int limit);
+
   @Query(EVENTS + " AND x.id = :xt ORDER BY e.id LIMIT :limit")
   Flux<EventRow> eventsOf(XtId xt, long after, int limit);
 

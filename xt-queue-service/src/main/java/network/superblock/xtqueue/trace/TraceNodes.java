@@ -44,6 +44,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Traces xTs on the nodes in the setting {@code trace-nodes}. The callers limit how many traces run
@@ -181,13 +182,19 @@ public final class TraceNodes {
     }
 
     void replay(TransactionRequest leg) {
-      var options = Tracers.options(Tracers.OUTCOME, Tracers.WITH_LOGS);
       for (var signed : leg.transactions()) {
         var hash = Keccak256.hash(signed).toString();
-        record(() ->
-            reader.read(
-                leg.chain(),
-                nodeOf(leg.chain()).callUntrusted("debug_traceTransaction", hash, options)));
+        record(() -> reader.read(leg.chain(), minedTrace(nodeOf(leg.chain()), hash)));
+      }
+    }
+
+    private static JsonNode minedTrace(JsonRpcClient node, String hash) {
+      try {
+        var options = Tracers.options(Tracers.OUTCOME, Tracers.WITH_LOGS);
+        return node.callUntrusted("debug_traceTransaction", hash, options);
+      } catch (JsonRpcException _) {
+        // The node may have pruned the block's state, as the devnet's anvil does.
+        return ParityTraces.nested(node.callUntrusted("trace_transaction", hash));
       }
     }
 
