@@ -15,7 +15,7 @@ import { messagesOf } from '../../main/resources/page/js/explorer/messages.js';
 import { ownExplorerUrl, pathOf, routeOf, sliceOf, termOf } from '../../main/resources/page/js/explorer/paths.js';
 import { argumentsOf, decodeLog, functionName } from '../../main/resources/page/js/explorer/signatures.js';
 import { MOST, summarize } from '../../main/resources/page/js/explorer/summary.js';
-import { describe, roughly } from '../../main/resources/page/js/explorer/tokens.js';
+import { describe, roughly, withTokens } from '../../main/resources/page/js/explorer/tokens.js';
 import { withoutResults } from '../../main/resources/page/js/explorer/view/summary.js';
 import { pauseOf } from '../../main/resources/page/js/explorer/view/xt.js';
 
@@ -308,6 +308,57 @@ test('the exchange of a route’s change is not told if there was none', async (
   const calls = listed(RESERVE_IN, EXCHANGE) + listed(POOL, '18cbafe5') + listed(RESERVE_IN, EXCHANGE) + listed(RESERVE_OUT, EXCHANGE);
   const during = ROUTED.during.toSpliced(2, 0, exchanged(RESERVE_IN, SILVER, 0, 0));
   assert.deepEqual(await swap({ ...ROUTED, calls, during }), await swap(ROUTED));
+});
+
+const [COLLECTION, ACCOUNT] = ['72', 'ac'].map(address);
+const nft = (from, to, id) => event(COLLECTION, 'Transfer(address,address,uint256)', [from, to, id], '');
+const WITH_NFTS = {
+  ...RESPONSES,
+  [`2 ${COLLECTION} 0x95d89b41`]: string('ART'),
+  [`2 ${BRIDGE} ${revert('accountOf(uint256,address)', 1, EXECUTOR)}`]: `0x${word(ACCOUNT)}`,
+};
+
+test('an order that buys an NFT names it, and tells each step where it happened', async () => {
+  const home = message(2, 1, ROUTER, 7, packed('02', COLLECTION, COLLECTION, '11111111'));
+  const during = ROUTED.during.toSpliced(1, 1, nft(APP, ACCOUNT, 7), nft(ACCOUNT, ETHER, 7), home.write);
+  const steps = await swap({ ...ROUTED, during, more: [home.read, nft(ETHER, USER, 7)], responses: WITH_NFTS });
+  assert.deepEqual(steps.slice(0, 10), [
+    'cc sent 10 GOLD from rollup 1 to its account on rollup 2. It arrived as GOLD.1.',
+    'The reserve e1 gave 9.99 SILVER for 10 GOLD.1.',
+    'The account called swapExactTokensForETH on bb.',
+    'On rollup 2, aa transferred NFT #7 of ART to the account of cc.',
+    'On rollup 2, the account of cc burned NFT #7 of ART.',
+    '72 on rollup 2 called 0x11111111 on 72 on rollup 1.',
+    'The reserve e2 gave 0.499 ETH.1 for 0.5 ETH.',
+    '0.499 ETH came back to cc on rollup 1, as native ETH.',
+    'On rollup 1, cc received NFT #7 of 72, newly minted.',
+    'The fee was 0.25 GOLD.',
+  ]);
+});
+
+test('ERC-1155 transfers are told with their amounts, and no other log passes for an NFT', async () => {
+  const parties = [APP, APP, USER];
+  const single = (amount) =>
+    event(COLLECTION, 'TransferSingle(address,address,address,uint256,uint256)', parties, word(3) + word(amount));
+  const batch = (data) => event(COLLECTION, 'TransferBatch(address,address,address,uint256[],uint256[])', parties, data);
+  const lists = (...values) => packed(encode(parameters('uint256[], uint256[]'), values));
+  const during = [
+    single(2), single(0), batch(lists([4n, 5n], [1n, 1000n])), batch(lists([6n], [])), batch(word(-1)),
+    event(COLLECTION, 'Transfer(address,address,uint256)', [APP, USER], word(9)),
+  ];
+  assert.deepEqual((await swap({ during, responses: WITH_NFTS })).filter((step) => step.includes('NFT')), [
+    'On rollup 2, aa transferred 2 × NFT #3 of ART to cc.',
+    'On rollup 2, aa transferred NFT #4 of ART to cc.',
+    'On rollup 2, aa transferred 1,000 × NFT #5 of ART to cc.',
+  ]);
+});
+
+test('an amount has a token only if its event, call or error tells which', () => {
+  const tokensOf = ({ name, fields }) => withTokens(fields, name, GOLD).filter((field) => field.isAmount).map(({ token }) => token);
+  assert.deepEqual(tokensOf(decodeLog(event(GOLD, 'Transfer(address,address,uint256)', [APP, USER], word(9)))), [GOLD]);
+  assert.deepEqual(tokensOf(decodeLog(event(BRIDGE, 'TokensSent(uint256,address,address,uint256)', [2, SILVER, USER], word(9)))), [SILVER]);
+  assert.deepEqual(tokensOf(explainRevert(revert('ReceivedTooLittle(uint256,uint256)', 1, 2))), [undefined, undefined]);
+  assert.deepEqual(tokensOf(explainRevert(revert('ViewTooLarge(uint256,uint256)', 2, 1))), []);
 });
 
 test('ether’s wrapper is never called ETH, and a reserve’s ether is its own claim', async () => {

@@ -62,8 +62,9 @@ function withExchanges(call, response) {
   const logs = (call.logsAfter ?? []).filter((log) => response.logsBefore?.includes(log));
   return call.calls.map((each) => {
     const index = each.isExchange ? logs.findIndex((log) => eventsOf([log], each.receiver, 'Exchanged').length > 0) : -1;
-    const [event] = eventsOf(logs.splice(0, index + 1).slice(-1), each.receiver, 'Exchanged');
-    return { ...each, exchange: event && { ...event, reserve: each.receiver } };
+    const log = logs.splice(0, index + 1).at(-1);
+    const [event] = eventsOf(log ? [log] : [], each.receiver, 'Exchanged');
+    return { ...each, exchange: event && { ...event, log, reserve: each.receiver } };
   });
 }
 

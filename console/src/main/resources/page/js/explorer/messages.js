@@ -15,21 +15,25 @@ const VIEW_LABEL = '0x76696577';
 
 const isBetween = (each, contract, label = '0x') => each.sender === contract && each.receiver === contract && each.label === label;
 const isOfOrders = (each, contracts) => isVersionOf('orders', each.sender, contracts) && isBetween(each, each.sender);
+const contractsOf = (legs) => new Map(legs.map((leg) => [String(leg.chainId), leg.contracts]));
 const sessionOf = (message) => hexOfNumber(message.sessionId, { size: 32 });
 
 /**
  * Returns an xT's messages in causal order. Each has the `kind` call, return, view, minimum or message, and the
  * `logsBefore` its write and `logsAfter` its read within those transactions. `writtenIn` is the writing transaction's
- * index in its leg.
+ * index in its leg. `log` is the log of its write, or else that of its read, which is `readLog`.
  * @param results the results in the xT's report
  * @param legs the response of /calls, which lists each rollup's contracts
  */
 export function messagesOf(results, legs) {
-  const contracts = new Map(legs.map((leg) => [String(leg.chainId), leg.contracts]));
-  const steps = results.map((leg) => stepsOf(leg, contracts));
+  const contracts = contractsOf(legs);
+  const sent = new Map();
+  for (const { message } of inOrder(results, contracts)) {
+    if (message) sent.set(message.key, { ...message, ...sent.get(message.key) });
+  }
   // Hide the empty message that only marks the end of an order's calls.
   const endsOrder = (message) => isOfOrders(message, contracts.get(message.source)) && message.data === '0x';
-  const ordered = inOrder(steps).filter((message) => !endsOrder(message));
+  const ordered = [...sent.values()].filter((message) => !endsOrder(message));
   // Index the router's Call messages by hash, which is how a Return message refers to its Call.
   const calls = new Map(ordered.filter(({ data }) => data.startsWith('0x00'))
     .filter((each) => isBetween(each, contracts.get(each.source)?.router))
@@ -39,40 +43,47 @@ export function messagesOf(results, legs) {
   return ordered.map((message) => interpret(message, contracts.get(message.source), calls, viewRequests));
 }
 
+/** Numbers an xT's logs in causal order. A transaction's list of logs stands for the start of that transaction. */
+export const positionsOf = (results, legs) =>
+  new Map(inOrder(results, contractsOf(legs)).map(({ mark }, position) => [mark, position]));
+
 /** Lists the view requests that a leg's router served. A view response contains only its request's hash. */
 function viewRequestsOf({ chainId, transactions }, contracts) {
   return transactions.flatMap(({ logs }) => logs).filter((log) => log.address === contracts.get(String(chainId))?.router)
     .map(decodeLog).filter((event) => event?.name === 'ViewExecuted').map((event) => valuesOf(event.fields).request);
 }
 
-/** Lists a leg's mailbox reads and writes, ignoring lookalike events from other contracts. */
+/** Lists a leg's transactions and logs. Only a log of the real mailbox has a `message`. */
 function stepsOf(leg, contracts) {
   const own = String(leg.chainId);
-  return leg.transactions.flatMap(({ logs }, index) => logs.flatMap((log, logIndex) => {
+  return leg.transactions.flatMap(({ logs }, index) => [{ mark: logs }, ...logs.map((log, logIndex) => {
     const event = log.address === contracts.get(own)?.mailbox ? decodeLog(log) : null;
     const writes = event?.name === 'MessageWritten';
-    if (!writes && event?.name !== 'MessageConsumed') return [];
+    if (!writes && event?.name !== 'MessageConsumed') return { mark: log };
     const { key, chainMessageSender, chainMessageRecipient, ...message } = valuesOf(event.fields);
     const other = String(writes ? chainMessageRecipient : chainMessageSender);
-    if (other === own || !contracts.has(other)) return [];
+    if (other === own || !contracts.has(other)) return { mark: log };
     const [source, destination] = writes ? [own, other] : [other, own];
     const around =
-      writes ? { logsBefore: logs.slice(0, logIndex), writtenIn: index } : { logsAfter: logs.slice(logIndex + 1) };
-    return [{ writes, message: { ...message, ...around, source, destination, key: `${source}>${destination}:${key}` } }];
-  }));
+      writes ? { logsBefore: logs.slice(0, logIndex), writtenIn: index } : { logsAfter: logs.slice(logIndex + 1), readLog: log };
+    return { mark: log, writes, message: { ...message, ...around, log, source, destination, key: `${source}>${destination}:${key}` } };
+  })]);
 }
 
-function inOrder(legs) {
-  const sent = new Map();
-  const written = new Set(legs.flat().filter((step) => step.writes).map((step) => step.message.key));
+/** Merges the legs' steps. Each read of a message comes after its write. */
+function inOrder(results, contracts) {
+  const legs = results.map((leg) => stepsOf(leg, contracts));
+  const unwritten = new Set(legs.flat().filter((step) => step.writes).map((step) => step.message.key));
   // If the sender's logs were truncated, a message's read event substitutes for its write event.
-  const canRun = ({ writes, message }) => writes || sent.has(message.key) || !written.has(message.key);
+  const canRun = ({ writes, message }) => writes || !unwritten.has(message?.key);
+  const ordered = [];
   for (let left = legs; (left = left.filter((steps) => steps.length > 0)).length > 0; ) {
     // Fall back to the first leg if all legs are blocked, which only forged logs can cause.
-    const { message } = (left.find((steps) => canRun(steps[0])) ?? left[0]).shift();
-    sent.set(message.key, { ...message, ...sent.get(message.key) });
+    const step = (left.find((steps) => canRun(steps[0])) ?? left[0]).shift();
+    unwritten.delete(step.message?.key);
+    ordered.push(step);
   }
-  return [...sent.values()];
+  return ordered;
 }
 
 function interpret(message, contracts, calls, viewRequests) {

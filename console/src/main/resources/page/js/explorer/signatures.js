@@ -9,6 +9,10 @@ const FUNCTIONS = new Map(abi.filter(({ type }) => type === 'function').map((eac
 
 export const selectorOf = (signature) => getSelector(parseItem(`function ${signature}`));
 
+/** Encodes a call whose arguments are addresses or numbers. */
+export const withArguments = (selector, ...values) =>
+  selector + values.map((value) => BigInt(value).toString(16).padStart(64, '0')).join('');
+
 // Function names of Uniswap's routers, WETH, ERC-4626 and Safe, by selector.
 const COMMON = new Map([
   ...['exactInput', 'exactOutput'].flatMap((name) => ['', 'uint256,'].flatMap((deadline) => [

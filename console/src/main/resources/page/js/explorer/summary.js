@@ -1,14 +1,16 @@
 // Summarizes a committed xT. A sentence is a list of strings and of these parts: { account, chain }, { selector }, {
 // token }, and { amount, token }. A token has its `home` rollup, its `address` there, and the `chain` of its wrapped
-// token (or else its home). `isWrapper` is true if the sentence refers to the wrapped token.
+// token (or else its home). `isWrapper` is true if the sentence refers to the wrapped token, and `isNft` for a
+// collection.
 
 import { decodeParameters, decodeRlp, parseParameters } from '../../lib/ox.js';
-import { plural } from '../text.js';
+import { count, plural, short } from '../text.js';
 import { selectorIn, valuesOf } from './abi.js';
-import { messagesOf } from './messages.js';
-import { decodeLog, functionName, selectorOf } from './signatures.js';
-import { decodeResult, describe, ETHER, heldOn, isEther } from './tokens.js';
-import { isVersionOf, versionsOf } from './versions.js';
+import { messagesOf, positionsOf } from './messages.js';
+import { nftTransfersIn } from './nfts.js';
+import { decodeLog, functionName, selectorOf, withArguments } from './signatures.js';
+import { decodeResult, describe, ETHER, heldOn, isEther, tokenAt } from './tokens.js';
+import { isVersionOf } from './versions.js';
 
 /** The summary covers this many steps, orders and receipts, because each costs requests to a rollup. */
 export const MOST = 12;
@@ -17,12 +19,13 @@ const ORDER = '(address, bytes, address, uint256, address, uint256, address, uin
 const EXECUTE = parseParameters(`address, (address, uint256, uint256, uint256), ${ORDER}`);
 const FILL = parseParameters(`address, (address, uint256, uint256, uint32, uint96, ${ORDER})`);
 const EXECUTOR_OF = selectorOf('executorOf(address)');
-const ORIGIN_OF = selectorOf('originOf(address)');
+const ACCOUNT_OF = selectorOf('accountOf(uint256,address)');
 const COUNTERPART = selectorOf('counterpart(address)');
 
 export const say = (texts, ...parts) => texts.flatMap((text, index) => [text, parts[index] ?? ''].flat()).filter((part) => part !== '');
+/** Places sentences after a `mark`, which is one of the keys that `positionsOf` returns. */
+const after = (mark, sentences) => sentences.map((sentence) => ({ mark, sentence }));
 const ether = (amount) => ({ amount, token: { address: ETHER } });
-const withArgument = (selector, address) => selector + address.slice(2).padStart(64, '0');
 
 /**
  * Returns an xT summary's `sentences` and footnotes (`notes`).
@@ -40,13 +43,15 @@ export async function summarize(report, legs, rpc) {
   await Promise.all(exchanges.slice(0, MOST).map(async ([exchange, chain]) => {
     const { contracts } = legs.find((leg) => String(leg.chainId) === chain);
     const [taken] =
-      decodeResult(await call(chain, exchange.reserve, withArgument(COUNTERPART, exchange.paidToken)), 'address');
+      decodeResult(await call(chain, exchange.reserve, withArguments(COUNTERPART, exchange.paidToken)), 'address');
     exchange.tokens = await Promise.all([exchange.paidToken, taken].map((token) => token && tokenAt(token, chain, contracts, call)));
   }));
+  const positions = positionsOf(report.results, legs);
   const steps = [
-    ...transactions.flatMap((transaction) => ofTransaction(transaction, orders, messages)),
-    ...messages.flatMap((message) => ofMessage(message, who)),
-  ];
+    ...transactions.flatMap((each) => after(each.logs, ofTransaction(each, orders, messages))),
+    ...messages.flatMap((each) => [...ofCalls(each), ...after(markOf(each, transactions), ofMessage(each, who))]),
+    ...await ofNfts(transactions, messages, who, call),
+  ].sort((a, b) => (positions.get(a.mark) ?? 0) - (positions.get(b.mark) ?? 0)).map(({ sentence }) => sentence);
   const sentences = [...steps.slice(0, MOST), ...await fees(report, transactions, orders, rpc)];
   const tokensIn = (all) => all.flat().flatMap((part) => part.token ?? []);
   const notes = [...new Map(tokensIn(sentences).flatMap(noteOn).map((note) => [JSON.stringify(note), note])).values()];
@@ -95,20 +100,11 @@ function termsIn(raw, name) {
 async function lookUp(order, call) {
   const { chain, contracts, contract, user, terms } = order;
   const [executor, token, input] = await Promise.all([
-    call(chain, contract, withArgument(EXECUTOR_OF, user)),
+    call(chain, contract, withArguments(EXECUTOR_OF, user)),
     terms && tokenAt(terms.token, chain, contracts, call),
     terms?.escrow && tokenAt(terms.escrow.token, chain, contracts, call),
   ]);
   return { ...order, executor: decodeResult(executor, 'address')[0], token, escrow: input && { amount: terms.escrow.amount, token: input } };
-}
-
-/** Resolves a token address, asking the rollup's bridges whether it is a wrapped token. */
-async function tokenAt(local, chain, contracts, call) {
-  const bridges = local === ETHER ? [] : versionsOf(contracts).map(({ bridge }) => bridge);
-  const origins = await Promise.all(bridges.map((bridge) => call(chain, bridge, withArgument(ORIGIN_OF, local))));
-  const [home, address] = origins.map((origin) => decodeResult(origin, 'uint64', 'address'))
-    .find(([each]) => each && String(each) !== chain) ?? [];
-  return heldOn(chain, home ? { home: String(home), address, chain } : { home: chain, address: local, chain });
 }
 
 /** Returns whether a transaction only relays calls or views between rollups. */
@@ -139,13 +135,16 @@ function ofTransaction(transaction, orders, messages) {
     : say`${at(from)} sent ${ether(value)} to ${at(to)} on rollup ${chain}.`];
 }
 
+/** A view is fetched in advance, but is told with the transaction that needs it. */
+const markOf = ({ kind, destination, log }, transactions) =>
+  (kind === 'view' && transactions.find((each) => each.chain === destination && !onlyCarries(each, each.contracts))?.logs) || log;
+
 function ofMessage(message, who) {
   const { kind, source, destination, selector, sent, returned, unspent } = message;
   const [from, to] = [who(message.sender, source), who(message.receiver, destination)];
   if (kind === 'return') {
     const receiver = message.paid ? say` to ${who(message.paid, destination)}` : '';
     return [
-      ...ofCalls(message),
       returned && say`${returned} came back${receiver} on rollup ${destination}${asNativeEther(returned.token)}.`,
       unspent && say`${unspent} was not spent, and came back to ${to}.`,
     ].filter(Boolean);
@@ -174,18 +173,43 @@ function arrival({ sent, destination }) {
   return token.movesItself ? '' : say` It arrived as ${isEther(token) ? 'native ETH' : { token }}.`;
 }
 
-/** Describes the list of calls that an account has made. A single call is described with its tokens instead. */
-function ofCalls({ calls = [], source: chain }) {
+/** Describes the list of calls that an account has made. Only an exchange has a log that tells when it ran. */
+function ofCalls({ kind, call, calls = [], source: chain }) {
+  let mark = call?.readLog ?? call?.log;
+  return (kind === 'return' ? calls : []).flatMap((each) => {
+    mark = each.exchange?.log ?? mark;
+    return after(mark, ofCall(each, chain, calls.length === 1));
+  });
+}
+
+/** An account's only call is described with its tokens instead. */
+function ofCall({ receiver, selector, exchange }, chain, isAlone) {
   const at = (account) => ({ account, chain });
-  return calls.flatMap(({ receiver, selector, exchange }) => {
-    if (!exchange) return calls.length > 1 ? [say`The account called ${{ selector }} on ${at(receiver)}.`] : [];
-    const { reserve, to, taken, paid, tokens: [paidToken, takenToken] = [] } = exchange;
-    if (taken === 0n && paid === 0n && calls.length > 1) return [];
-    if (!paidToken) return [say`The reserve ${at(reserve)} made an exchange.`];
-    const payment = { amount: paid, token: paidToken };
-    return [calls.length > 1
-      ? say`The reserve ${at(reserve)} gave ${payment}${takenToken ? say` for ${{ amount: taken, token: takenToken }}` : ''}.`
-      : say`The reserve reports paying ${payment} to ${at(to)} on rollup ${chain}${asNativeEther(paidToken)}.`];
+  if (!exchange) return isAlone ? [] : [say`The account called ${{ selector }} on ${at(receiver)}.`];
+  const { reserve, to, taken, paid, tokens: [paidToken, takenToken] = [] } = exchange;
+  if (taken === 0n && paid === 0n && !isAlone) return [];
+  if (!paidToken) return [say`The reserve ${at(reserve)} made an exchange.`];
+  const payment = { amount: paid, token: paidToken };
+  return [isAlone
+    ? say`The reserve reports paying ${payment} to ${at(to)} on rollup ${chain}${asNativeEther(paidToken)}.`
+    : say`The reserve ${at(reserve)} gave ${payment}${takenToken ? say` for ${{ amount: taken, token: takenToken }}` : ''}.`];
+}
+
+/** Describes the transfers of NFTs, and names a remote account by its owner. */
+async function ofNfts(transactions, messages, who, call) {
+  const transfers = transactions.flatMap(({ logs, chain }) => logs.flatMap(nftTransfersIn).map((each) => ({ ...each, chain })));
+  const routes = transfers.length > 0 ? messages.filter(({ kind, calls }) => kind === 'call' && calls).slice(0, MOST) : [];
+  const owners = new Map(await Promise.all(routes.map(async ({ source, destination, carrier, sender }) => {
+    const [account] = decodeResult(await call(destination, carrier, withArguments(ACCOUNT_OF, source, sender)), 'address');
+    return [`${destination} ${account}`, say`the account of ${who(sender, source)}`];
+  })));
+  return transfers.flatMap(({ log, chain, from, to, id, amount }) => {
+    const name = (account) => owners.get(`${chain} ${account}`) ?? { account, chain };
+    const token = { home: chain, address: log.address, chain, isNft: true };
+    const nft = say`${amount > 1n ? `${count(amount)} × ` : ''}NFT #${short(id)} of ${{ token }}`;
+    if (from === ETHER) return after(log, [say`On rollup ${chain}, ${name(to)} received ${nft}, newly minted.`]);
+    const fate = to === ETHER ? say`burned ${nft}` : say`transferred ${nft} to ${name(to)}`;
+    return after(log, [say`On rollup ${chain}, ${name(from)} ${fate}.`]);
   });
 }
 

@@ -1,11 +1,10 @@
 // Draws the calls and messages between rollups as a sequence diagram.
 
 import { el, hidden } from '../../dom.js';
-import { count, short } from '../../text.js';
+import { short } from '../../text.js';
 import { wordOf } from '../abi.js';
-import { argumentsOf } from '../signatures.js';
-import { ETHER } from '../tokens.js';
-import { addressLink, bytes, details, facts, functionWords, mono, pairsOf } from './parts.js';
+import { inTokens } from './amounts.js';
+import { addressLink, bytes, details, facts, functionWords, mono, pairsOfCall, rollupOf } from './parts.js';
 
 /** @param legs the response of /calls; each leg gets a lifeline in the sequence diagram */
 export function arrows(legs, messages) {
@@ -20,10 +19,10 @@ export function arrows(legs, messages) {
       const row = el('li', { class: 'hop', 'data-kind': message.kind, 'data-way': from < to ? 'right' : 'left' },
         el('div', { class: 'hop-words' },
           hidden(`From rollup ${message.source} to rollup ${message.destination}: `),
-          el('p', { class: 'hop-title' }, titleOf(message)),
+          el('p', { class: 'hop-title' }, titleOf(message, rollupOf(legs[to]))),
           el('p', { class: 'hop-ends' }, sender, ' to ', receiver)),
         el('span', { class: 'arrow', 'aria-hidden': 'true' }),
-        content(message, index, contractsOn(message.destination)));
+        content(message, index, rollupOf(legs[to])));
       row.style.setProperty('--left', Math.min(from, to));
       row.style.setProperty('--span', Math.abs(from - to));
       return row;
@@ -32,7 +31,7 @@ export function arrows(legs, messages) {
   return el('div', { class: 'scrolls' }, diagram);
 }
 
-function titleOf(message) {
+function titleOf(message, destination) {
   const name = functionWords(message.selector);
   const label = message.label === '0x' ? null : mono(wordOf(message.label) ?? short(message.label));
   switch (message.kind) {
@@ -45,8 +44,7 @@ function titleOf(message) {
     case 'view':
       return ['Result of the view ', name];
     case 'minimum':
-      return [addressLink(message.account), ` must receive at least ${count(message.atLeast)} `,
-        ...(message.token === ETHER ? ['wei'] : ['of ', addressLink(message.token)])];
+      return [addressLink(message.account), ' must receive at least ', inTokens(message.atLeast, message.token, destination)];
     case 'missing':
       return ['Message ', label, ' never came'];
     default:
@@ -54,9 +52,9 @@ function titleOf(message) {
   }
 }
 
-function content(message, index, contracts) {
+function content(message, index, destination) {
   if (message.kind === 'minimum' || message.kind === 'missing' || message.data === '0x') return null;
-  const pairs = message.kind === 'call' && !message.isPayload ? pairsOf(argumentsOf(message.data), contracts) : [];
+  const pairs = message.kind === 'call' && !message.isPayload ? pairsOfCall(message.receiver, message.data, destination) : [];
   if (message.kind === 'view') pairs.push(['request', bytes(message.callData)]);
   if (message.kind === 'message') pairs.push(['session', String(message.sessionId)]);
   return details(`message-${index}`, 'Data', facts([...pairs, ['data', bytes(message.data)]]));

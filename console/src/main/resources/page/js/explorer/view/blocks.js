@@ -7,10 +7,11 @@ import { count } from '../../text.js';
 import { explainRevert } from '../errors.js';
 import { findOpenedOrders, findSponsoredTx } from '../find.js';
 import { pathOf, queryOf } from '../paths.js';
-import { argumentsOf, functionName } from '../signatures.js';
+import { functionName } from '../signatures.js';
+import { inEther } from './amounts.js';
 import {
   addressLink, badge, blockLink, bytes, facts, hint, link, logList, mono, notice, ownExplorer, PAGE_SIZE, paged, pager,
-  pairsOf, panel, rollupLink, show, spaced, superblockLink, table, time, title, xtLink, xtList,
+  pairsOf, pairsOfCall, panel, rollupLink, show, spaced, superblockLink, table, time, title, xtLink, xtList,
 } from './parts.js';
 import { wasCommitted } from './xts.js';
 
@@ -87,6 +88,8 @@ export async function transaction({ network, query }, chain, hash) {
   const [number, value, gas, nonce] = [receipt?.blockNumber, sent.value, receipt?.gasUsed, sent.nonce].map(quantity);
   const result = receipt?.status === '0x1' ? badge('Success', 'good') : badge('Failed', 'bad');
   const input = String(sent.input);
+  const legs = committed.length > 0 ? await fetchJson(`/api/v1/xts/${committed[0].xtId}/calls`).catch(() => []) : [];
+  const rollup = { chain, contracts: legs.find((leg) => String(leg.chainId) === chain)?.contracts };
   const links = (all) => spaced(all.map((xt) => xtLink(xt.xtId)));
   const logs = Array.isArray(receipt?.logs) ? receipt.logs : [];
   const orders = await findOpenedOrders(network, chain, hash, logs).then((all) => all.map(orderPanel), relayerFailed);
@@ -101,15 +104,15 @@ export async function transaction({ network, query }, chain, hash) {
         ['Block', number !== null && blockLink(chain, number)],
         ['From', addressLink(String(sent.from))],
         ['To', sent.to ? addressLink(String(sent.to)) : 'a new contract'],
-        ['Value', value !== null && `${count(value)} wei`],
+        ['Value', value !== null && inEther(value)],
         ['Nonce', nonce !== null && String(nonce)],
         ['Gas used', gas !== null && count(gas)],
         ['Function', sent.to && input.length >= 10 ? mono(functionName(input.slice(0, 10))) : null],
-        ...pairsOf(sent.to ? argumentsOf(input) : []),
+        ...(sent.to ? pairsOfCall(String(sent.to), input, rollup) : []),
         ['Input', bytes(input)],
       ]),
       hint('This data comes from the rollup’s own node.')),
-    logs.length > 0 ? panel('logs', 'Logs', paged(query, 'logs', logs, logList)) : null);
+    logs.length > 0 ? panel('logs', 'Logs', paged(query, 'logs', logs, (shown) => logList(shown, rollup))) : null);
 }
 
 const relayerFailed = (failure) => notice(`The relayer may know more, but the request failed: ${failure.message}`);
@@ -133,7 +136,7 @@ function orderPanel({ orderId, user, fillDeadline, status, xtId, reason, revertD
       ['Deadline', time(new Date(Number(fillDeadline) * 1000).toISOString())],
       ['Last problem', !isFilled && reason],
       ['Error', revert?.words],
-      ...pairsOf(revert?.fields ?? []),
+      ...pairsOf(revert),
     ]));
 }
 
@@ -149,7 +152,7 @@ function relayerPanel({ held, xtId, reason, revertData }) {
     facts([
       ['Last problem', held && reason],
       ['Error', revert?.words],
-      ...pairsOf(revert?.fields ?? []),
+      ...pairsOf(revert),
       ['Revert data', revert && bytes(revertData)],
       ['The relayer’s last xT', xtId && xtLink(xtId)],
     ]));

@@ -4,8 +4,10 @@ import { byId, el, set } from '../../dom.js';
 import { count, short } from '../../text.js';
 import { isIdentifier, wordOf } from '../abi.js';
 import { ownExplorerUrl, pathOf, queryOf, sliceOf } from '../paths.js';
-import { decodeLog, functionName } from '../signatures.js';
+import { argumentsOf, decodeLog, functionName } from '../signatures.js';
+import { withTokens } from '../tokens.js';
 import { isVersionOf } from '../versions.js';
+import { inTokens } from './amounts.js';
 
 export const PAGE_SIZE = 25;
 const MOST_DIGITS = 8192;
@@ -127,23 +129,35 @@ export function bytes(hex) {
   return el('span', { class: 'bytes mono' }, word === null ? shown : `“${word}” (${shown})`);
 }
 
-/** Converts decoded arguments to name-value pairs for display. */
-export const pairsOf = (fields, contracts) => fields.map((field) => [field.name, valueOf(field, contracts)]);
+/**
+ * Converts a decoded event, call or error to name-value pairs for display.
+ * @param rollup its `chain` and the network's `contracts` there, as far as they are known
+ * @param contract the address that emitted the event or was called
+ */
+export const pairsOf = (decoded, rollup = {}, contract) =>
+  withTokens(decoded?.fields ?? [], decoded?.name, contract).map((field) => [field.name, valueOf(field, rollup)]);
 
-function valueOf({ name, type, value }, contracts) {
-  if (type === 'address') return addressLink(value, contracts);
+/** Returns the `rollup` for `pairsOf`, from a leg in the response of /calls. */
+export const rollupOf = ({ chainId, contracts }) => ({ chain: String(chainId), contracts });
+
+export const pairsOfCall = (to, input, rollup) =>
+  pairsOf({ name: functionName(input.slice(0, 10)), fields: argumentsOf(input) }, rollup, to);
+
+function valueOf({ name, type, value, isAmount, token }, rollup) {
+  if (isAmount) return inTokens(value, token, rollup);
+  if (type === 'address') return addressLink(value, rollup.contracts);
   if (name === 'xtId') return xtLink(value);
   if (type === 'string' || type === 'bool' || isIdentifier(name)) return String(value);
   return typeof value === 'bigint' ? count(value) : bytes(value);
 }
 
 /** Lists logs, each under the contract that has emitted it. */
-export function logList(logs, contracts) {
+export function logList(logs, rollup) {
   return el('ol', { class: 'logs' }, logs.map((log) => {
     const event = decodeLog(log);
     const raw = () => [...log.topics.slice(0, 4).map((topic, index) => [`topic ${index}`, bytes(topic)]), ['data', bytes(log.data)]];
     return el('li', {},
-      el('p', {}, el('strong', {}, event?.name ?? 'Log'), ' from ', addressLink(log.address, contracts)),
-      facts(event ? pairsOf(event.fields, contracts) : raw()));
+      el('p', {}, el('strong', {}, event?.name ?? 'Log'), ' from ', addressLink(log.address, rollup.contracts)),
+      facts(event ? pairsOf(event, rollup, String(log.address)) : raw()));
   }));
 }

@@ -1,24 +1,13 @@
 // Shows what an xT did, in plain words.
 
-import { callRollup } from '../../http.js';
 import { el } from '../../dom.js';
 import { count } from '../../text.js';
 import { pathOf } from '../paths.js';
 import { summarize } from '../summary.js';
 import { ETHER, exactly, roughly } from '../tokens.js';
+import { rpc } from './amounts.js';
 import { addressLink, functionWords, hint, panel } from './parts.js';
 import { wasCommitted } from './xts.js';
-
-const responses = new Map();
-
-/** Calls a rollup's JSON-RPC, and caches every non-null result. */
-async function rpc(...request) {
-  const key = JSON.stringify(request);
-  if (!responses.has(key)) responses.set(key, callRollup(...request).catch(() => null));
-  const response = await responses.get(key);
-  if (response === null) responses.delete(key);
-  return response;
-}
 
 /** Returns a fixed summary for an xT without usable execution results, and null otherwise. */
 export function withoutResults({ status, final, results }) {

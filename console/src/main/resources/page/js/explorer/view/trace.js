@@ -4,6 +4,7 @@ import { fetchJson } from '../../http.js';
 import { el } from '../../dom.js';
 import { count, short } from '../../text.js';
 import { pathOf } from '../paths.js';
+import { inEther } from './amounts.js';
 import { badge, hint, mono, panel } from './parts.js';
 
 const OUTCOMES = {
@@ -60,7 +61,7 @@ const folded = (steps) => steps.flatMap((step) => (step.internal ? folded(step.c
 function callItem(call, isFull, callersChain) {
   const { chainId, type, address, contract, value, outcome, result, steps } = call;
   const crosses = chainId !== callersChain;
-  const notes = [type !== 'CALL' && type.toLowerCase(), value && `${count(BigInt(value))} wei`];
+  const notes = [type !== 'CALL' && type.toLowerCase(), value && inEther(BigInt(value))];
   return el('li', { 'data-crosses': crosses, 'data-outcome': outcome },
     el('p', {},
       crosses ? [badge(`Rollup ${chainId}`), ' '] : null,

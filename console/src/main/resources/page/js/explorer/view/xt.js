@@ -9,10 +9,11 @@ import { explainReason, explainRevert, isBareRevert, servedCalls } from '../erro
 import { messagesOf } from '../messages.js';
 import { pathOf } from '../paths.js';
 import { sponsoredTxOf, onlyCarries } from '../summary.js';
+import { inEther } from './amounts.js';
 import { arrows } from './arrows.js';
 import {
   addressLink, badge, blockLink, bytes, details, facts, functionWords, hashLink, hint, logList, mono, notice, ownExplorer,
-  pairsOf, panel, show, spaced, superblockLink, time, title, xtLink,
+  pairsOf, panel, rollupOf, show, spaced, superblockLink, time, title, xtLink,
 } from './parts.js';
 import { fullSummary, shortSummary, withoutResults } from './summary.js';
 import { failedCallWords, fetchTrace, tracePanel } from './trace.js';
@@ -135,7 +136,7 @@ function failure(report, legs, trace) {
         call && el('span', { id: 'failed-call' }, callWords(call, leg.contracts))],
       ['Transaction', call && mono(call.hash)],
       ['Error', revert?.name && mono(revert.name)],
-      ...pairsOf(revert?.fields ?? [], leg?.contracts),
+      ...pairsOf(revert, leg && rollupOf(leg)),
       ['Revert data', revert && details('revert', 'Show', bytes(reason.revertData), hint(reasonText(reason)))],
     ]),
     missingMessage(reason?.missingMessage, legs),
@@ -202,11 +203,11 @@ function legCall(network, leg, call, receipt, block) {
     facts([
       ['Result', receipt && badge('Success', 'good')],
       ['Transaction', spaced(hash, block && ownExplorer(network, leg.chainId, 'tx', call.hash))],
-      ['Value', call.value && call.value !== '0' ? `${count(BigInt(call.value))} wei` : null],
+      ['Value', call.value && call.value !== '0' ? inEther(BigInt(call.value)) : null],
       ['Gas used', receipt && count(receipt.gasUsed)],
     ]),
     receipt?.logs.length > 0
-      ? details(`logs-${leg.chainId}-${call.index}`, plural(receipt.logs.length, 'log'), logList(receipt.logs, leg.contracts))
+      ? details(`logs-${leg.chainId}-${call.index}`, plural(receipt.logs.length, 'log'), logList(receipt.logs, rollupOf(leg)))
       : null,
     receipt?.logsCut ? hint('Some logs are omitted. The transaction’s page shows all of them once it is in a block.') : null);
 }

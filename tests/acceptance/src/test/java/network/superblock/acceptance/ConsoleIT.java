@@ -88,10 +88,10 @@ class ConsoleIT {
     browser.awaitParts(".lane", " s old, every 1 s");
     pictures();
 
-    follow(row + " .xt-id");
+    browser.follow(row + " .xt-id");
     browser.awaitText(".title .badge", "Final");
     assertThat(texts(".hop-title")).containsExactly("Message PING", "Message PONG");
-    follow("#overview a[href^='/superblock/']");
+    browser.follow("#overview a[href^='/superblock/']");
     browser.awaitParts("#superblock-xts", xt.xtId().toString());
     look("superblock");
     var hash = browser.text(".title p");
@@ -105,9 +105,9 @@ class ConsoleIT {
     browser.awaitParts("#hits", "Superblock #" + superblock + " of slot", xt.xtId().toString());
     search(requireNonNull(published.l1()).transaction().toString());
     browser.awaitParts("#superblock-xts", xt.xtId().toString());
-    follow(".sections a[href='/superblocks']");
+    browser.follow(".sections a[href='/superblocks']");
     browser.awaitParts(".rows", "Final on L1");
-    follow(".sections a[href='/blocks']");
+    browser.follow(".sections a[href='/blocks']");
     browser.awaitParts(".rows", "Rollup " + A, "Rollup " + B);
     look("rollups");
     assertThat(browser.complaints()).isEmpty();
@@ -140,11 +140,12 @@ class ConsoleIT {
     search(user.address().toString());
     browser.awaitParts(".rows", "User of a relayer");
     look("address");
-    follow(".rows a[href='/xt/" + order + "']");
+    browser.follow(".rows a[href='/xt/" + order + "']");
     browser.awaitParts("#legs", "calls execute on Orders", "calls serve on Orders");
+    browser.awaitParts(".hop-title", "must receive at least 0.00000000000000008 T");
     assertThat(texts(".hop[data-way=right] .hop-title"))
         .satisfiesExactly(
-            minimum -> assertThat(minimum).contains("must receive at least 80"),
+            minimum -> assertThat(minimum).contains("must receive at least"),
             call -> assertThat(call).isEqualTo("Transfer of tokens"));
     assertThat(texts(".hop[data-way=left] .hop-title")).containsExactly("Transfer accepted");
     var name = shortly(user.address());
@@ -154,7 +155,7 @@ class ConsoleIT {
             .formatted(name, name),
         "The fee was 0.000000000000000005 T.");
     look("order");
-    follow(".sections a[href='/xts']");
+    browser.follow(".sections a[href='/xts']");
     browser.awaitParts(".rows tr:has(a[href='/xt/" + order + "'])", name);
     searchesLeadTo(report);
     explainsTheBridge(owner, token.on(B), user.address());
@@ -234,6 +235,9 @@ class ConsoleIT {
         from + " sent 0.25 ETH from rollup 77777 to " + shortly(receiver) + " on rollup 88888.",
         "On rollup 88888, ETH.77777 is a wrapped token, not native ETH. It was issued on rollup 77777.",
         " ETH for gas.");
+    browser.awaitParts("#legs", "Value0.25 ETH", "amount0.25 ETH", "value0.25 ETH.77777");
+    browser.follow(".leg:last-child a[href^='/tx/']");
+    browser.awaitParts("#logs", "value0.25 ETH.77777");
 
     var transfer = TokenContract.transfer(receiver, BigInteger.ZERO);
     var called = visit(prepared(owner, bridgeCall(target, transfer, receiver)));
@@ -331,7 +335,7 @@ class ConsoleIT {
     browser.driver().navigate().refresh();
     browser.awaitText(".title p", xt);
 
-    follow(".sections a[href='/xts']");
+    browser.follow(".sections a[href='/xts']");
     browser.awaitParts(".rows", "Aborted");
     look("xts");
     search("<img src=x>");
@@ -339,14 +343,14 @@ class ConsoleIT {
     browser.visit(console().resolve("/blocks/" + A));
     browser.await().until(() -> reloadShows("a[rel=next]"));
     var last = Long.parseLong(browser.text(".rows tr:last-child td").replace(",", ""));
-    follow("a[rel=next]");
+    browser.follow("a[rel=next]");
     browser.awaitText(".rows td", String.format(Locale.ENGLISH, "%,d", last - 1));
   }
 
   @Test
   void theOperatorsPageShowsTheLeaderThePeersAndEachVote() {
     open(1280, 900);
-    follow(".sections a[href='/network']");
+    browser.follow(".sections a[href='/network']");
     browser.awaitText("#connection-text", "all 9 services live");
     browser.await().until(() -> browser.count(".peers tbody tr") == 2);
     browser.awaitParts("#leader", ", term ");
@@ -369,7 +373,7 @@ class ConsoleIT {
   @Test
   void aServiceThatGoesIsSaidSoAndComesBack() {
     open(1280, 900);
-    follow("#connection");
+    browser.follow("#connection");
     browser.awaitText("#connection-text", "all 9 services live");
     network.devnet().stop("xt-queue-service");
     browser.awaitText("#connection-text", "xt-queue-service unreachable");
@@ -393,7 +397,7 @@ class ConsoleIT {
   @Test
   void anOfflineBrowserBlamesNoServiceAndThenFindsAnotherNetwork() {
     open(1280, 900);
-    follow("#connection");
+    browser.follow("#connection");
     browser.awaitText("#connection-text", "all 9 services live");
 
     setOffline(true);
@@ -538,12 +542,6 @@ class ConsoleIT {
         .until(() -> browser.count(own + ":is([data-status=finalized], [data-failed])") == 1);
     var id = browser.driver().findElement(By.cssSelector(own)).getDomAttribute("data-key");
     return network.finalized(XtId.fromHex(requireNonNull(id)));
-  }
-
-  private void follow(String link) {
-    browser.await().until(() -> browser.count(link) > 0);
-    var path = browser.driver().findElement(By.cssSelector(link)).getDomAttribute("href");
-    browser.visit(console().resolve(requireNonNull(path)));
   }
 
   private void search(String words) {

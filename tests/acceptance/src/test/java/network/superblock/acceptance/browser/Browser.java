@@ -64,6 +64,19 @@ public record Browser(ChromeDriver driver) implements AutoCloseable {
     driver.get(address.toString());
   }
 
+  /** Waits for a link, and opens it. */
+  public void follow(String link) {
+    var path = await().until(() -> links(link), all -> !all.isEmpty()).getFirst();
+    visit(URI.create(requireNonNull(driver.getCurrentUrl())).resolve(path));
+  }
+
+  /** Returns the targets of the links that a CSS selector finds. */
+  public List<String> links(String selector) {
+    return driver.findElements(By.cssSelector(selector)).stream()
+        .map(link -> requireNonNull(link.getDomAttribute("href")))
+        .toList();
+  }
+
   /** Runs a script in each later page before the page's own, as an extension does. */
   public void inject(String script) {
     driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
