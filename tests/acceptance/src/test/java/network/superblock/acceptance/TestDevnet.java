@@ -40,6 +40,7 @@ import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
+import network.superblock.embedded.Port;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -103,6 +104,11 @@ public class TestDevnet implements AutoCloseable {
 
   public static TestDevnet start(Path data, RollupClient... clients) {
     return new TestDevnet(options(data).client(clients));
+  }
+
+  /** Starts a network whose console has this port, so that a later network can take its place. */
+  public static TestDevnet startOn(Port console, Path data) {
+    return new TestDevnet(options(data).on(new ListenAddress("127.0.0.1", console, true)));
   }
 
   /** Continues a release's network, and leaves it to the test to deploy newer contracts. */

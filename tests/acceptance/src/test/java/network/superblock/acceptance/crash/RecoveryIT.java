@@ -4,6 +4,7 @@ import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.acceptance.browser.Browser;
@@ -38,6 +39,55 @@ class RecoveryIT {
     }
     commitsAtomically();
     blocks.forEach(BlockCount::assertOnTime);
+  }
+
+  @Test
+  @Tag("nightly")
+  void eachPageSaysWhatItLacksWhileTheQueueIsDown() {
+    var xt = network.commitAnXt();
+    var console = network.devnet().endpoints().console();
+    try (var browser = Browser.start()) {
+      network.kill("xt-queue-service");
+      try {
+        browser.visit(console.resolve("/xt/" + xt.id()));
+        browser.awaitText(".title h2", "This page cannot be shown");
+        browser.visit(console.resolve("/search?q=" + xt.id()));
+        browser.awaitParts("#hits", "This search is not complete. xTs:");
+        assertThat(browser.text("#hits")).doesNotContain("deletes old records");
+        browser.visit(console.resolve("/superblocks"));
+        browser.awaitParts(".rows", "Final on L1");
+        browser.visit(console.resolve("/network"));
+        browser.awaitText("#connection-text", "xt-queue-service unreachable");
+      } finally {
+        network.restart("xt-queue-service");
+      }
+      browser.awaitText("#connection-text", "all 9 services live");
+      browser.visit(console.resolve("/xt/" + xt.id()));
+      browser.awaitText(".title .badge", "Final");
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void theBannerAndTheListOfServicesAgreeOnAFrozenNode() {
+    var node = List.of(network.devnet().chains().rollups().getLast().node().handle());
+    try (var browser = Browser.start()) {
+      browser.visit(network.devnet().endpoints().console().resolve("/network"));
+      browser.awaitText("#connection-text", "all 9 services live");
+
+      network.signal("STOP", node);
+      try {
+        browser.awaitParts("#troubles", "sequencer-" + B);
+        browser.awaitText("#service-sequencer-" + B + " .service-status", "held up");
+        browser.awaitText("#connection-text", "the network is held up");
+        assertThat(browser.text("#service-sequencer-" + A + " .service-status")).isEqualTo("live");
+      } finally {
+        network.signal("CONT", node);
+      }
+      browser.awaitText("#connection-text", "all 9 services live");
+    }
+    commitsAtomically();
   }
 
   private void killAndAwaitReturn(String label) {

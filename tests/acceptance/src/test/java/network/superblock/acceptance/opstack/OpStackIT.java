@@ -89,6 +89,27 @@ class OpStackIT extends OnOpDevnet {
   }
 
   @Test
+  void theExplorerLeadsFromAnXtToItsBlockAndToADeposit() {
+    var xt = submit(Demo.BRIDGE, A, B);
+    awaitMined(xt);
+    try (var browser = Browser.start()) {
+      browser.visit(network.console().url().resolve("/xt/" + xt.id()));
+      browser.awaitParts("#summary", " GOLD from rollup 77777", " ETH for gas.");
+      browser.follow(".leg a[href^='/tx/']");
+      browser.awaitText(".title .badge", "Success");
+      browser.awaitParts("#overview", "Part of the xT");
+      browser.follow("#overview a[href^='/block/']");
+      browser.awaitParts("#block-xts", xt.id().toString());
+      // An OP block begins with the deposit that sets the L1 attributes.
+      browser.follow("#transactions a");
+      browser.awaitParts("#overview", "From0xdeadde", "To0x420000…0015", "Value0 ETH");
+      browser.visit(network.console().url().resolve("/network"));
+      browser.awaitParts(".lane[data-key='%s']".formatted(A), "block #", "every 2 s");
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
   void anXtRunsBetweenAnOpRollupAndAStandaloneOne() {
     network.awaitMined(submit(Demo.BRIDGE, B, C), B);
   }

@@ -11,11 +11,14 @@ import java.util.concurrent.TimeUnit;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.acceptance.browser.Browser;
 import network.superblock.api.xt.XtReport;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.network.NetworkFile;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.ForkedJvm;
+import network.superblock.embedded.Port;
 import network.superblock.protocol.XtId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,31 @@ class RestartIT {
     try (var network = TestDevnet.start(data)) {
       assertThat(network.report(before).status()).isEqualTo(FINALIZED);
       network.finalizePingPong(USER);
+    }
+  }
+
+  @Test
+  @Timeout(600)
+  void anOpenTabShowsOnlyTheNewNetworkAfterAClean() {
+    var port = Port.findFree();
+    try (var browser = Browser.start()) {
+      String oldXt;
+      try (var network = TestDevnet.startOn(port, data)) {
+        browser.visit(network.console().url());
+        oldXt = "[data-key='%s']".formatted(network.finalizePingPong(USER).xtId());
+        browser.awaitParts(oldXt, "PING");
+      }
+      browser.awaitText("#connection-text", "connection lost");
+      browser.awaitText("#slot-state-text", "Unknown");
+      var oldName = browser.text("#network");
+
+      new NetworkFile(data).deleteNetwork();
+      try (var network = TestDevnet.startOn(port, data)) {
+        browser.awaitText("#network", network.console().network().name());
+        browser.awaitText("#connection-text", "all 9 services live");
+        assertThat(browser.text("#network")).isNotEqualTo(oldName);
+        assertThat(browser.count(oldXt)).isZero();
+      }
     }
   }
 
