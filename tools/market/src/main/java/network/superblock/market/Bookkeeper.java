@@ -14,6 +14,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Gatherers;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.LegReport;
 import network.superblock.api.xt.XtReport;
@@ -78,9 +80,12 @@ final class Bookkeeper {
   }
 
   Books read(List<Trade> trades, Optional<ReserveBooks> reserves, EscrowBooks escrows) {
+    // Under overload the queue refuses most signed xTs, so find the known ones in batches first.
     var reports =
         allIds().stream()
-            .flatMap(id -> reportOf(id).stream())
+            .gather(Gatherers.windowFixed(ApiLimits.STATUSES))
+            .flatMap(ids -> queue.statuses(ids).stream())
+            .flatMap(known -> reportOf(known.xtId()).stream())
             .sorted(Comparator.comparing(XtReport::queuedAt))
             .toList();
     var unclaimed = new LinkedHashMap<Hash32, Leg>();
