@@ -1,4 +1,4 @@
-// Opens a second pool on rollup B in which GOLD is dearer, and takes the difference with ether from A and a bid.
+// Opens a second pool on rollup B in which GOLD costs more, and takes the difference with ether from A and a bid.
 /** @import { RouteCall, RouteContext } from '@superblock/sdk' */
 /** @import { Address } from 'viem' */
 import { formatEther, formatGwei, maxUint40, parseEther, zeroAddress } from 'viem';
@@ -8,7 +8,7 @@ import { openUniswap, swapRouter } from '../uniswap.mjs';
 const { gold, weth, uniswap: cheap } = readJson('web/deployment.json');
 const wethAbi = readJson('out/Weth.sol/Weth.json').abi;
 await write(b, { address: weth, abi: wethAbi, value: parseEther('12') }, 'deposit');
-const dear = await openUniswap(b, [[gold, parseEther('1000')], [weth, parseEther('12')]], weth);
+const expensive = await openUniswap(b, [[gold, parseEther('1000')], [weth, parseEther('12')]], weth);
 /** @type {(to: Address, sold: Address, bought: Address, context: RouteContext) => RouteCall} */
 const swapAt = (to, sold, bought, { account, amount }) => ({
   to, abi: swapRouter.abi, functionName: 'exactInputSingle',
@@ -20,7 +20,7 @@ const route = await a.buildRoute({
   chainId: B, spend: { token: zeroAddress, amount: stake }, deliver: { token: zeroAddress }, returnToken: zeroAddress,
   calls: (context) => [
     { ...swapAt(cheap, weth, gold, context), token: zeroAddress },
-    { ...swapAt(dear, gold, weth, context), token: gold },
+    { ...swapAt(expensive, gold, weth, context), token: gold },
     { to: weth, abi: wethAbi, functionName: 'withdraw', args: [context.amount], token: weth },
   ],
 });
