@@ -211,6 +211,7 @@ class CallTraceIT {
     Await.within(TestDevnet.LIMIT)
         .untilAsserted(() ->
             assertThat(requireNonNull(network.report(aborted).reason()).failedCall())
+                .isNotNull()
                 .extracting("contract", "function", "error")
                 .containsExactly("Stock", "take", "OutOfStock(wanted: 3, left: 2)"));
 

@@ -84,7 +84,7 @@ class RoundTripsIT {
     var calls = UnsignedXt.of(A, UnsignedCall.of(USER, TOKEN, transfer));
 
     assertAtMost(
-        new Work(5, 24), () -> assertThat(client.xts().prepare(calls).wouldCommit()).isTrue());
+        new Work(5, 22), () -> assertThat(client.xts().prepare(calls).wouldCommit()).isTrue());
   }
 
   @Test
@@ -178,7 +178,7 @@ class RoundTripsIT {
     var signer = TestDevnet.signerOf(Accounts.user(4));
     network.finalized(client.send(first, signer));
 
-    assertAtMost(new Work(5, 32), () -> client.relayer().quote(order));
+    assertAtMost(new Work(5, 30), () -> client.relayer().quote(order));
   }
 
   @Test
