@@ -127,6 +127,7 @@ class SuperblockApiIT {
     assertProblem(raw.get("/api/v1/superblocks/latest/proofs/0"), 400, "invalid-parameter");
     assertProblem(raw.get("/api/v1/superblocks/999999999/proofs/77777"), 404, "not-found");
     assertProblem(raw.get("/api/v1/superblocks?limit=0"), 400, "invalid-parameter");
+    assertProblem(raw.get("/api/v1/superblocks?slot=-1"), 400, "invalid-parameter");
     assertProblem(raw.get("/api/v1/superblocks/events?from=then"), 400, "invalid-parameter");
     assertProblem(raw.get("/api/v1/superblocks?cursor=%25"), 400, "invalid-parameter");
     assertThat(raw.get("/v3/api-docs").text()).contains("/api/v1/superblocks/{id}");

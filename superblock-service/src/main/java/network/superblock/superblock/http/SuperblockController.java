@@ -77,6 +77,9 @@ class SuperblockController {
       @RequestParam(required = false) @Nullable Long slot,
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor) {
+    if (slot != null && slot < 0) {
+      throw ProblemType.INVALID_PARAMETER.exception("slot must not be negative: " + slot);
+    }
     var request = PageRequest.of(limit, cursor);
     long end = request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE);
     return queries
