@@ -2,7 +2,7 @@
 
 import { callRollup } from '../../http.js';
 import { el, text } from '../../dom.js';
-import { count } from '../../text.js';
+import { count, short } from '../../text.js';
 import { describe, ETHER, exactly, tokenAt } from '../tokens.js';
 
 /** @typedef {{ chain?: string, contracts?: import('../versions.js').Contracts }} Rollup */
@@ -44,7 +44,7 @@ export function inTokens(amount, address, { chain, contracts }) {
   if (address === ETHER) return inEther(amount);
   const units = `${count(amount)} base ${amount === 1n ? 'unit' : 'units'}`;
   if (!address) return units;
-  const shown = el('span', { title: `${units} of ${address}` }, units);
+  const shown = el('span', { title: `${units} of ${address}` }, `${units} of ${short(address)}`);
   const key = `${chain} ${address}`;
   if (chain && !tokens.has(key) && tokens.size < MOST_TOKENS) {
     tokens.set(key, tokenAt(address, chain, contracts, call).then((token) => describe(call, token), () => ({})));
