@@ -26,6 +26,7 @@ import network.superblock.service.jsonrpc.FairCalls;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
 import network.superblock.service.lifecycle.ServiceTask;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -101,6 +102,12 @@ final class RelayFollower implements ServiceTask {
 
   @Override
   public void start() {
+    // The relayer refuses requests until it has read its outbox, so it must not be ready earlier.
+    try {
+      outbox.reload();
+    } catch (RuntimeException e) {
+      throw new UnavailableException("the outbox cannot be read", e);
+    }
     repeat("reading the outbox", RELOAD_INTERVAL, outbox::reload);
     repeat("following xTs", POLL, () -> followXts().subscribe());
     repeat("deleting old requests", Duration.ofMinutes(10), this::prune);
