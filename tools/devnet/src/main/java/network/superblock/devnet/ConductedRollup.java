@@ -15,17 +15,16 @@ import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.embedded.TcpProxy;
+import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpCluster;
 
 /**
  * Runs a devnet's first rollup under op-conductor, as the Helm chart does. Each of three members
  * has its own sequencer, execution client and folder. A load balancer routes the rollup's URL to
- * any live member, leader or not.
+ * any live member, leader or not, and the clients gossip its transactions.
  */
 public final class ConductedRollup {
-  private static final int MEMBERS = 3;
-
   private final OpChain chain;
   private final ServiceSpec single;
   private final List<ServiceSpec> sequencers = new ArrayList<>();
@@ -40,17 +39,16 @@ public final class ConductedRollup {
             .opChain(node.rollup())
             .orElseThrow(() -> new StartFailedException("op-conductor needs an OP rollup"));
     this.single = plan.sequencer(node);
-    for (var i = 0; i < MEMBERS; i++) {
-      add(i, chains.modeFile(node.rollup()));
+    var clients = chain.startPeers(List.of("member-1-client", "member-2-client"));
+    for (var i = 0; i < clients.size(); i++) {
+      add(i, clients.get(i), chains.modeFile(node.rollup()));
     }
     var ports = sequencers.stream().map(ServiceSpec::port).toList();
     shutdown.add("load balancer", new TcpProxy(single.port(), ports, Duration.ZERO));
   }
 
-  private void add(int member, Path mode) {
+  private void add(int member, Geth client, Path mode) {
     var name = "member-" + member;
-    var client =
-        member == 0 ? chain.client() : chain.startClient(name + "-client", Port.FREE, Port.FREE);
     ChainCopy.copy(chain.client(), client);
     var folder = chain.directory().resolve(name + "-sequencer");
     try {

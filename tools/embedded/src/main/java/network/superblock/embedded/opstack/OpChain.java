@@ -10,7 +10,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.superblock.contracts.OpStackContracts;
@@ -40,6 +42,7 @@ public final class OpChain implements AutoCloseable {
   /** L1's block time must exceed L2's, as the L1 origin advances at most once per L2 block. */
   public static final Duration L1_INTERVAL = Duration.ofSeconds(3);
 
+  private static final String CLIENT = "client";
   private static final long L1_CHAIN = 900;
   private static final int L1_EPOCH = 4;
 
@@ -51,6 +54,7 @@ public final class OpChain implements AutoCloseable {
   private final LockedDirectory directory;
   private final OpConfig config;
   private final Deque<SupervisedProcess> parts;
+  private final Map<String, ClientPeer> peers = new ConcurrentHashMap<>();
   private final Geth client;
   private final OpNode node;
   private final SupervisedProcess batcher;
@@ -67,10 +71,10 @@ public final class OpChain implements AutoCloseable {
     if (isNew) {
       // Delete the execution client's data, which an interrupted first start may have initialized
       // with a different genesis.
-      DataDirectory.delete(directory.resolve("client"));
+      DataDirectory.delete(directory.resolve(CLIENT));
       config.writeGenesis();
     }
-    this.client = startClient("client", config.options().port, config.options().enginePort);
+    this.client = startClient(CLIENT, config.options().port, config.options().enginePort);
     if (isNew) {
       config.writeRollup(client.node());
     }
@@ -154,7 +158,7 @@ public final class OpChain implements AutoCloseable {
 
   /** Returns which execution client the sequencer uses: op-geth or op-reth. */
   public OpClientProgram program() {
-    return OpClientProgram.savedIn(directory.resolve("client")).orElse(config.options().client);
+    return OpClientProgram.savedIn(directory.resolve(CLIENT)).orElse(config.options().client);
   }
 
   /** Starts an extra op-geth or op-reth, whichever the sequencer uses, without an op-node. */
@@ -169,18 +173,32 @@ public final class OpChain implements AutoCloseable {
   public Geth startClient(String name, OpClientProgram wanted, Port rpc, Port engine) {
     var program = OpClientProgram.savedIn(directory.resolve(name)).orElse(wanted);
     var data = SupervisedProcess.lock(DataDirectory.kept(directory.resolve(name)), program.label());
+    Supplier<Optional<ClientPeer>> peer = () -> Optional.ofNullable(peers.get(name));
     return data.startOn(
         rpc,
         port ->
             engine.startOn(enginePort -> {
               ServerCommand command =
                   switch (program) {
-                    case OP_GETH -> new OpGethCommand(config, data, port, enginePort);
-                    case OP_RETH -> new OpRethCommand(config, data, port, enginePort);
+                    case OP_GETH -> new OpGethCommand(config, data, port, enginePort, peer);
+                    case OP_RETH -> new OpRethCommand(config, data, port, enginePort, peer);
                   };
               var started = own(new EthereumNode(program.label(), command, data, port, chainId()));
               return new Geth(started, enginePort.http(), config.jwtSecret());
             }));
+  }
+
+  /**
+   * Starts extra execution clients that are peers of each other and of {@link #client}, which
+   * restarts. Returns all of them, that one first.
+   */
+  public List<Geth> startPeers(List<String> names) {
+    peers.putAll(
+        ClientPeer.mesh(config, Stream.concat(Stream.of(CLIENT), names.stream()).toList()));
+    client.node().stop();
+    client.node().start();
+    var others = names.stream().map(name -> startClient(name, Port.FREE, Port.FREE));
+    return Stream.concat(Stream.of(client), others).toList();
   }
 
   /** Returns a replica that derives the chain only from L1, starting it on first use. */
@@ -234,7 +252,7 @@ public final class OpChain implements AutoCloseable {
       }
       case OP_RETH -> {
         client.node().stop();
-        OpRethCommand.unwind(config, directory.resolve("client"), number);
+        OpRethCommand.unwind(config, directory.resolve(CLIENT), number);
         client.node().start();
       }
     }

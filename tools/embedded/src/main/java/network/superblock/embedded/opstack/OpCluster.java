@@ -19,8 +19,9 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Runs several sequencers of a new OP Stack chain under op-conductor. One leads, and the others get
- * its blocks by gossip. The execution clients have no peers, so a member derives the blocks that it
- * has missed from L1. Use it instead of {@link OpChain#sequence}; closing the chain stops it.
+ * its blocks by gossip. Unless the execution clients come from {@link OpChain#startPeers}, a member
+ * derives the blocks that it has missed from L1, and only the leader's mempool is mined. Use it
+ * instead of {@link OpChain#sequence}; closing the chain stops it.
  */
 public final class OpCluster {
   /** op-conductor fails over when the leader's latest block is older than this. */

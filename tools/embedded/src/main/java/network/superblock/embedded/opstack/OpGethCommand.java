@@ -1,17 +1,26 @@
 package network.superblock.embedded.opstack;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import network.superblock.embedded.DataDirectory.LockedDirectory;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ServerCommand;
 
 /** Builds op-geth's command line, and initializes its genesis before the first start. */
-record OpGethCommand(OpConfig config, LockedDirectory directory, Port port, Port enginePort)
+record OpGethCommand(
+    OpConfig config,
+    LockedDirectory directory,
+    Port port,
+    Port enginePort,
+    Supplier<Optional<ClientPeer>> peer)
     implements ServerCommand {
   private static final String PROGRAM = OpClientProgram.OP_GETH.label();
 
@@ -30,9 +39,7 @@ record OpGethCommand(OpConfig config, LockedDirectory directory, Port port, Port
           "--cache=128",
           "--history.logs.disable",
           "--cache.noprefetch",
-          "--rollup.disabletxpoolgossip",
           "--nodiscover",
-          "--maxpeers=0",
           "--nat=none",
           "--ipcdisable",
           "--verbosity=2");
@@ -50,8 +57,9 @@ record OpGethCommand(OpConfig config, LockedDirectory directory, Port port, Port
       }
       Files.createFile(directory.resolve("initialized"));
     }
-    var line = new ArrayList<>(List.of(program, data, "--config=" + config.gethSettings()));
+    var line = new ArrayList<>(List.of(program, data));
     line.addAll(OPTIONS);
+    line.addAll(peerFlags());
     if (config.options().hasInterop) {
       // Keep op-geth from resubmitting local transactions to its mempool. They may carry an interop
       // message that a reorg has invalidated, and this chain has no filter to reject it.
@@ -65,5 +73,20 @@ record OpGethCommand(OpConfig config, LockedDirectory directory, Port port, Port
         "--authrpc.port=" + enginePort.number(),
         "--authrpc.jwtsecret=" + config.jwtSecret());
     return line;
+  }
+
+  private List<String> peerFlags() throws IOException {
+    if (peer.get().isEmpty()) {
+      return List.of(
+          "--config=" + config.gethSettings(), "--rollup.disabletxpoolgossip", "--maxpeers=0");
+    }
+    var own = peer.get().get();
+    var others = own.others().stream().map("\"%s\""::formatted).collect(joining(", "));
+    var settings =
+        Files.writeString(
+            directory.resolve("peers.toml"),
+            "[Node.P2P]\nListenAddr = \"%s\"\nStaticNodes = [%s]\n"
+                .formatted(own.port().address(), others));
+    return List.of("--config=" + settings, "--nodekeyhex=" + own.key().exportHex());
   }
 }

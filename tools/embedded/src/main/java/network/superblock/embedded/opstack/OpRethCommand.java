@@ -6,12 +6,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import network.superblock.embedded.DataDirectory.LockedDirectory;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ServerCommand;
 
 /** Builds op-reth's command line, using the same genesis file as op-geth. */
-record OpRethCommand(OpConfig config, LockedDirectory directory, Port port, Port enginePort)
+record OpRethCommand(
+    OpConfig config,
+    LockedDirectory directory,
+    Port port,
+    Port enginePort,
+    Supplier<Optional<ClientPeer>> peer)
     implements ServerCommand {
 
   /** The recommended op-reth flags. docs/rollups/op-stack.md explains each. */
@@ -25,7 +32,7 @@ record OpRethCommand(OpConfig config, LockedDirectory directory, Port port, Port
           "--engine.persistence-threshold=0",
           "--engine.memory-block-buffer-target=0");
 
-  /** Flags for running several clients without peers on one small machine. */
+  /** Flags for running several clients on one small machine. */
   private static final List<String> FOR_ONE_MACHINE =
       List.of(
           // Grow op-reth's database file in small steps, or it starts with a size of 4 GiB.
@@ -33,9 +40,7 @@ record OpRethCommand(OpConfig config, LockedDirectory directory, Port port, Port
           "--engine.cross-block-cache-size=64",
           "--engine.legacy-state-root",
           "--engine.disable-prewarming",
-          "--rollup.disable-tx-pool-gossip",
           "--addr=127.0.0.1",
-          "--port=0",
           "--disable-discovery",
           "--nat=none",
           "--ipcdisable",
@@ -70,6 +75,10 @@ record OpRethCommand(OpConfig config, LockedDirectory directory, Port port, Port
     var line = new ArrayList<>(List.of(OpPrograms.ofThisProcess().opReth(), "node"));
     line.addAll(RECOMMENDED_FLAGS);
     line.addAll(FOR_ONE_MACHINE);
+    line.addAll(
+        peer.get()
+            .map(OpRethCommand::peerFlags)
+            .orElse(List.of("--rollup.disable-tx-pool-gossip", "--port=0")));
     Collections.addAll(
         line,
         "--chain=" + config.genesis(),
@@ -78,5 +87,12 @@ record OpRethCommand(OpConfig config, LockedDirectory directory, Port port, Port
         "--authrpc.port=" + enginePort.number(),
         "--authrpc.jwtsecret=" + config.jwtSecret());
     return line;
+  }
+
+  private static List<String> peerFlags(ClientPeer own) {
+    return List.of(
+        "--port=" + own.port().number(),
+        "--p2p-secret-key-hex=" + own.key().exportHex(),
+        "--trusted-peers=" + String.join(",", own.others()));
   }
 }

@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import org.junit.jupiter.api.BeforeAll;
@@ -94,6 +96,24 @@ class OpChainIT {
 
       assertThat(chain.isDerivedFromL1(before)).isFalse();
       assertThat(chain.isDerivedFromL1(chain.node().unsafeHead())).isTrue();
+    }
+  }
+
+  @Test
+  void opConductorsLeaderMinesATransactionThatItsClientsPeerHasReceived() {
+    try (var l1 = OpChain.startL1();
+        var chain = OpChain.start(l1, OpChainOptions.of(901).keptIn(data))) {
+      var clients = chain.startPeers(List.of("second", "third"));
+      OpCluster.start(
+          chain, clients.stream().map(it -> new OpCluster.Sequencer(it, it.engine())).toList());
+      var user = SigningKey.fromHex("ab".repeat(32));
+      var follower = new NodeClient(clients.getLast().node().rpc());
+      chain.deposit(user.address(), Wei.of(1_000_000_000_000_000_000L), 100_000, Bytes.EMPTY);
+      await().atMost(LIMIT).until(() -> !follower.balance(user.address()).equals(Wei.ZERO));
+
+      follower.transact(user, Address.fromHex(USER), Bytes.EMPTY);
+
+      assertThat(new NodeClient(chain.client().node().rpc()).minedNonce(user.address())).isOne();
     }
   }
 
