@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ProxySelector;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -111,22 +112,34 @@ final class HttpConnections {
   }
 
   /**
-   * Returns whether an idle socket has ended or has unrequested bytes, without waiting. OkHttp
-   * would notice only after it has sent the request, which then might have had its effect.
+   * Returns whether an idle socket has ended or has unrequested bytes. OkHttp would notice only
+   * after it has sent the request, which then might have had its effect.
    */
   private static boolean isStale(Socket socket) {
     var channel = socket.getChannel();
-    // A socket to a SOCKS proxy has no channel.
-    if (channel == null) {
-      return false;
-    }
     try {
+      // A socket to a SOCKS proxy has no channel, so it can only be read with a timeout.
+      if (channel == null) {
+        return isReadableSoon(socket);
+      }
       channel.configureBlocking(false);
       var read = channel.read(ByteBuffer.allocate(1));
       channel.configureBlocking(true);
       return read != 0;
     } catch (IOException _) {
       return true;
+    }
+  }
+
+  private static boolean isReadableSoon(Socket socket) throws IOException {
+    var timeout = socket.getSoTimeout();
+    socket.setSoTimeout(1);
+    try {
+      var _ = socket.getInputStream().read();
+      return true;
+    } catch (SocketTimeoutException _) {
+      socket.setSoTimeout(timeout);
+      return false;
     }
   }
 
