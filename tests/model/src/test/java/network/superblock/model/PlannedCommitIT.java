@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks the models of planned messages. The services do not run this design yet. */
+/** Checks the models of planned messages. */
 @Tag("nightly")
 @Timeout(300)
 class PlannedCommitIT {
