@@ -182,7 +182,7 @@ final class JoinCommand implements Callable<Integer> {
     var findings =
         new ArrayList<>(
             RollupChecks.opStack(
-                chain, node, l1.node(), mode, Optional.ofNullable(unsafeInterval)));
+                chain, node, rollup, l1.node(), mode, Optional.ofNullable(unsafeInterval)));
     OpVersions.warnings(node::call, rollup::call)
         .forEach(it -> findings.add(Finding.warning("version:", it, OpVersions.REMEDY)));
     return findings;

@@ -74,6 +74,7 @@ final class RollupChecks {
   static List<Finding> opStack(
       ChainId chain,
       NodeClient opNode,
+      NodeClient client,
       NodeClient l1,
       ModeReport mode,
       Optional<Integer> unsafeInterval) {
@@ -115,10 +116,32 @@ final class RollupChecks {
             "sequencer",
             "expects a block each " + mode.blockTime() + " s",
             "Set its block-time to " + blockTime + "s, as op-node has it."));
-    parse(mode.maxBlockDelay())
-        .filter(_ -> unsafeInterval.isPresent() || hasConductor(opNode))
-        .ifPresent(limit -> findings.add(conductor(blockTime, limit, unsafeInterval)));
+    if (unsafeInterval.isPresent() || hasConductor(opNode)) {
+      findings.add(peers(client));
+      parse(mode.maxBlockDelay())
+          .ifPresent(limit -> findings.add(conductor(blockTime, limit, unsafeInterval)));
+    }
     return findings;
+  }
+
+  /**
+   * Checks that the execution client of an op-conductor member has peers. A transaction that is
+   * sent to a follower reaches the leader only by gossip.
+   */
+  static Finding peers(NodeClient client) {
+    try {
+      var peers = Quantity.readLong(client.call("net_peerCount").asString());
+      return Finding.of(
+          peers > 0,
+          "client",
+          "runs under op-conductor, and has a peer count of " + peers,
+          "Make the members' clients peers of each other, with transaction gossip on.");
+    } catch (NodeException.Refused _) {
+      return Finding.warning(
+          "client",
+          "runs under op-conductor, and does not report its peers",
+          "Add net to --http.api.");
+    }
   }
 
   /** Checks that the L1 origin of the rollup's latest block is far enough behind the L1 head. */

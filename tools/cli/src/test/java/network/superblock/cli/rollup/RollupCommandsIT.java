@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -360,7 +361,8 @@ class RollupCommandsIT {
     canned.put("/api/v1/sequencer/mode", mode(2, "unlimited", 4));
     assertThat(join(ADMIN, programs).out())
         .doesNotContain("BAD")
-        .contains("--kind OP_STACK", "WARN version: op-node reports the version 1.19.2");
+        .contains("--kind OP_STACK", "WARN version: op-node reports the version 1.19.2")
+        .contains("WARN client runs under op-conductor, and does not report its peers");
     canned.put("/api/v1/sequencer/mode", mode(2, "3s", 4));
     assertThat(join(ADMIN, programs).out()).contains("BAD  op-conductor", "--unsafe-interval");
     assertThat(join(ADMIN, programs + " --unsafe-interval 5").out()).contains("BAD  op-conductor");
@@ -377,6 +379,16 @@ class RollupCommandsIT {
     // This code responds to each call with true.
     var _ = l2.call("anvil_setCode", Deposit.L1_BLOCK.toString(), "0x60015f5260205ff3");
     assertThat(join(ADMIN, programs).out()).contains("BAD  chain has a custom gas token");
+  }
+
+  @Test
+  void aClientUnderOpConductorNeedsPeers() {
+    var client = new NodeClient(URI.create(url()));
+
+    canned.put("net_peerCount", "'0x0'");
+    assertThat(RollupChecks.peers(client).good()).isFalse();
+    canned.put("net_peerCount", "'0x2'");
+    assertThat(RollupChecks.peers(client).isOk()).isTrue();
   }
 
   private String syncStatus(long origin, long secondsAfterL1Genesis) {
