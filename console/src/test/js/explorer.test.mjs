@@ -508,6 +508,23 @@ test('a search names the service that is away, and asks a bounded number of roll
   assert.equal(fetch.mock.callCount(), 3 + MOST_ROLLUPS);
 });
 
+test('a slot has the xTs that it settled and those that it aborted, each once', async (t) => {
+  const search = async (superblocks, next) => {
+    t.mock.restoreAll();
+    t.mock.method(globalThis, 'fetch', async (url) => {
+      const body = {
+        '/api/v1/superblocks?slot=9': { items: superblocks },
+        [`/api/v1/superblocks/${HASH}`]: { hash: HASH, number: 4, includedXts: ['0x01', '0x02'] },
+        '/api/v1/xts?slot=9&limit=20': { items: [{ xtId: '0x03' }, { xtId: '0x02' }], next },
+      }[url];
+      return Response.json(body ?? {}, { status: body ? 200 : 404 });
+    });
+    return (await find(termOf('9'), { services: [] })).hits.map((hit) => hit.path);
+  };
+  assert.deepEqual(await search([{ hash: HASH }]), [`/superblock/${HASH}`, '/xt/0x01', '/xt/0x02', '/xt/0x03']);
+  assert.deepEqual(await search([], 'more'), ['/xt/0x03', '/xt/0x02', '/xts?slot=9']);
+});
+
 test('a search prefers a commit, the relayer and the rollup to a stranger’s failed xT', async (t) => {
   const [failed, crossed] = [{ xtId: '0x01', status: 'ABORTED', final: true }, { xtId: '0x02', status: 'INCLUDED' }];
   const search = async ({ items = [failed], relayer = true, status = 200, onRollup = null }) => {

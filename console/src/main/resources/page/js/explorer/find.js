@@ -12,7 +12,7 @@ export const MOST_ROLLUPS = 32;
 /** The maximum number of a transaction's on-chain orders that the relayer is asked about. */
 export const MOST_ORDERS = 12;
 
-/** The maximum number of a slot's xTs among the hits. Its superblock's page lists all that have settled. */
+/** The maximum number of a slot's xTs among the hits. Links lead to the rest. */
 const MOST_XTS = 20;
 
 export const chainsOf = (network) => network.services.flatMap((service) => service.chainId ?? []);
@@ -29,7 +29,7 @@ export async function find(term, network, cursor) {
       if (failure.status !== 404) failures.push(`${source}: ${failure.message}`);
       return [];
     })));
-    return responses.flat();
+    return [...new Map(responses.flat().map((hit) => [hit.path, hit])).values()];
   };
   let next;
   const blocksUrl = `/api/v1/blocks/${term.value}${cursor ? `?cursor=${encodeURIComponent(cursor)}` : ''}`;
@@ -42,7 +42,7 @@ export async function find(term, network, cursor) {
   const hits = await collect([
     ...(term.kind === 'hash' ? [['xTs', xts(term.value)]] : []),
     ...(cursor ? [] : [['Superblocks', superblocks(term.value)]]),
-    ...(cursor || term.kind === 'hash' ? [] : [['Slots', slot(term.value)]]),
+    ...(cursor || term.kind === 'hash' ? [] : [['Slots', superblockOfSlot(term.value)], ['xTs', xtsOfSlot(term.value)]]),
     ['Blocks', blocks],
   ]);
   // Anybody can wrap another user's transaction in a failing xT, so list such xTs only if there is no other hit.
@@ -99,15 +99,24 @@ async function superblocks(name) {
   return [{ title: `Superblock #${count(number)}`, hash, path: pathOf('superblock', name) }];
 }
 
-/** Finds the superblock that a slot has ended with, and its xTs. */
-async function slot(number) {
+const ofSlot = (number) => ` of slot ${count(BigInt(number))}`;
+const slotHit = (number, xtId) => ({ ...xtHit(xtId), title: xtHit(xtId).title + ofSlot(number) });
+
+/** Finds the xTs that were voted on in a slot. The aborted ones are in no superblock. */
+async function xtsOfSlot(number) {
+  const { items, next } = await fetchJson(`/api/v1/xts?slot=${number}&limit=${MOST_XTS}`);
+  const all = { title: `All cross-rollup transactions${ofSlot(number)}`, path: `/xts?slot=${number}` };
+  return [...items.map(({ xtId }) => slotHit(number, xtId)), ...(next ? [all] : [])];
+}
+
+/** Finds the superblock that a slot has ended with, and the xTs that it settles. */
+async function superblockOfSlot(number) {
   const { items } = await fetchJson(`/api/v1/superblocks?slot=${number}`);
   if (items.length === 0) return [];
   const { hash, number: height, includedXts } = await fetchJson(`/api/v1/superblocks/${items[0].hash}`);
-  const ofSlot = ` of slot ${count(BigInt(number))}`;
   return [
-    { title: `Superblock #${count(height)}${ofSlot}`, hash, path: pathOf('superblock', hash) },
-    ...includedXts.slice(0, MOST_XTS).map(xtHit).map((hit) => ({ ...hit, title: hit.title + ofSlot })),
+    { title: `Superblock #${count(height)}${ofSlot(number)}`, hash, path: pathOf('superblock', hash) },
+    ...includedXts.slice(0, MOST_XTS).map((xtId) => slotHit(number, xtId)),
   ];
 }
 

@@ -93,6 +93,25 @@ class SearchIT {
   }
 
   @Test
+  void aSlotHasItsCommittedAndItsAbortedXts() {
+    var committed = started(new Wallet(911).xt(A, B));
+    commit(committed);
+    var aborted = started(new Wallet(912).xt(A, B));
+    publisher.votesAgainst(aborted, B);
+    scene.awaitStatus(aborted, ABORTED);
+    var slot = publisher.slot();
+
+    var first = xts.inSlot(slot, 1, null);
+
+    assertThat(ids(first)).containsExactly(aborted);
+    assertThat(ids(xts.inSlot(slot, 1, first.next()))).containsExactly(committed);
+    assertThat(ids(xts.inSlot(slot.next(), null, null))).isEmpty();
+    for (var query : List.of("slot=-1", "slot=x", "slot=1&address=" + APP)) {
+      assertProblem(raw.get("/api/v1/xts?" + query), 400, "invalid-parameter");
+    }
+  }
+
+  @Test
   void anAddressHasTheXtsThatItSignedAndTheCommittedOnesWithItsOrders() {
     var user = new Wallet(901);
     var outdated = new Wallet(902).address();

@@ -24,7 +24,8 @@ export async function search({ network, query }) {
       hits.length === 0 && failures.length === 0
         ? el('p', { class: 'empty' }, 'Nothing was found. The network deletes old records after a while.')
         : null,
-      el('ul', { class: 'hashes' }, hits.map((hit) => el('li', {}, link(hit.path, hit.title), el('p', { class: 'quiet' }, mono(hit.hash))))),
+      el('ul', { class: 'hashes' }, hits.map((hit) => el('li', {},
+        link(hit.path, hit.title), hit.hash ? el('p', { class: 'quiet' }, mono(hit.hash)) : null))),
       skippedRollups ? hint(`Only the first ${MOST_ROLLUPS} rollups were asked for transactions outside xTs.`) : null,
       failures.map((failure) => hint(`This search is not complete. ${failure}`)),
       pager(query, next)));

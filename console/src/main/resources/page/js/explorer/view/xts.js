@@ -21,9 +21,10 @@ export function statusBadge(status) {
 }
 
 export async function xts({ query }) {
-  const chain = query.get('chain');
-  const page = await pageOf(query, { chain });
-  const heading = /^\d+$/.test(chain) ? `Cross-rollup transactions of rollup ${chain}` : 'Cross-rollup transactions';
+  const [chain, slot] = [query.get('chain'), query.get('slot')];
+  const page = await pageOf(query, { chain, slot });
+  const of = (name, number) => (/^\d+$/.test(number) ? ` ${name} ${number}` : '');
+  const heading = `Cross-rollup transactions${of('of rollup', chain)}${of('in slot', slot)}`;
   show(title(heading), panel('list', null, list(query, page, senders, 'From')));
 }
 

@@ -17,6 +17,7 @@ import network.superblock.api.xt.XtTrace;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
@@ -170,6 +171,13 @@ public interface XtApi {
   @GetExchange("/xts")
   Page<XtReport> signedBy(
       @RequestParam Address signer,
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor);
+
+  /** Lists the xTs whose last vote was in this slot, newest first, whatever its outcome. */
+  @GetExchange("/xts")
+  Page<XtReport> inSlot(
+      @RequestParam Slot slot,
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor);
 

@@ -103,6 +103,9 @@ class ConsoleIT {
     var published = network.superblock(superblockOf(xt));
     search(Long.toString(published.slot().value()));
     browser.awaitParts("#hits", "Superblock #" + superblock + " of slot", xt.xtId().toString());
+    browser.visit(console().resolve("/xts?slot=" + requireNonNull(xt.slot())));
+    browser.awaitParts(".title", "in slot " + xt.slot());
+    browser.awaitParts(".rows tr:has(a[href='/xt/" + xt.xtId() + "'])", "Final");
     search(requireNonNull(published.l1()).transaction().toString());
     browser.awaitParts("#superblock-xts", xt.xtId().toString());
     browser.follow(".sections a[href='/superblocks']");

@@ -22,6 +22,7 @@ import network.superblock.api.xt.XtSubmission;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.http.PageRequest;
@@ -210,9 +211,12 @@ class XtController implements DeclaresProblems {
       @Parameter(
               description = "an xT's id, its binding hash, or the hash of one of its transactions")
           @RequestParam(required = false)
-          @Nullable String hash) {
-    if (Stream.of(signer, address, hash).filter(Objects::nonNull).count() > 1) {
-      throw ProblemType.INVALID_PARAMETER.exception("give only one of signer, address and hash");
+          @Nullable String hash,
+      @Parameter(description = "the slot of the xT's last vote") @RequestParam(required = false)
+          @Nullable Long slot) {
+    if (Stream.of(signer, address, hash, slot).filter(Objects::nonNull).count() > 1) {
+      throw ProblemType.INVALID_PARAMETER.exception(
+          "give only one of signer, address, hash and slot");
     }
     return reports.list(
         PageRequest.of(limit, cursor),
@@ -220,7 +224,8 @@ class XtController implements DeclaresProblems {
         chain == null ? null : parameter(chain, ChainId::new),
         signer == null ? null : parameter(signer, Address::fromHex),
         address == null ? null : parameter(address, Address::fromHex),
-        hash == null ? null : parameter(hash, Hash32::fromHex));
+        hash == null ? null : parameter(hash, Hash32::fromHex),
+        slot == null ? null : parameter(slot, Slot::new));
   }
 
   private static List<Address> namedUser(ServerWebExchange exchange) {

@@ -30,17 +30,21 @@ interface SearchRepository extends Repository<XtRow, Long> {
 
   /**
    * Searches from the newest xT down. The row comparisons leave Postgres only one index that has
-   * the order, whatever its statistics say. {@code OFFSET 0} makes it run each lookup once.
+   * the order, whatever its statistics say. {@code OFFSET 0} makes it run each lookup once. The xTs
+   * of a hash or a slot are sorted once, and {@code width_bucket} is a binary search of them.
    *
    * @param signer matches the xTs that this account has signed
    * @param called also matches the committed xTs that call this account or execute its orders
    * @param hash matches an xT's id, its binding hash, or the hash of one of its transactions
+   * @param slot matches the xTs whose last two-phase commit started in this slot
    */
   @Query(
       """
       WITH RECURSIVE named AS MATERIALIZED (
-        SELECT seq FROM xt WHERE id = :hash OR binding = :hash
-        UNION ALL SELECT xt FROM xt_transaction WHERE hash = :hash
+        SELECT array_agg(seq ORDER BY seq) AS seqs FROM (
+          SELECT seq FROM xt WHERE id = :hash OR binding = :hash
+          UNION ALL SELECT xt FROM xt_transaction WHERE hash = :hash
+          UNION ALL SELECT seq FROM xt WHERE slot = :slot) n
       ), walk (below, found, is_match, steps, matches) AS (
         SELECT CAST(:before AS bigint), NULL::bigint, false, 0, 0
         UNION ALL
@@ -48,7 +52,7 @@ interface SearchRepository extends Repository<XtRow, Long> {
           steps + 1, matches + (a.at = c.at)::int
         FROM walk, LATERAL (
           SELECT CASE
-            WHEN :hash IS NOT NULL THEN (SELECT max(seq) FROM named WHERE seq < below)
+            WHEN :hash IS NOT NULL OR :slot IS NOT NULL THEN (SELECT seqs[width_bucket(below - 1, seqs)] FROM named)
             WHEN :signer IS NOT NULL THEN greatest(
               (SELECT xt FROM xt_signer WHERE signer = :signer AND xt < below ORDER BY xt DESC LIMIT 1),
               (SELECT xt FROM xt_account u WHERE account >= :called AND (account, xt) < (:called, below)
@@ -82,6 +86,7 @@ interface SearchRepository extends Repository<XtRow, Long> {
       @Nullable Address signer,
       @Nullable Address called,
       @Nullable Hash32 hash,
+      @Nullable Long slot,
       @Nullable ChainId chain,
       @Nullable String status,
       long before,

@@ -12,6 +12,7 @@ import network.superblock.api.xt.XtSubmission;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.http.Cursor;
@@ -42,8 +43,8 @@ public final class XtReports {
   }
 
   /**
-   * Lists the matching xTs, newest first. Pass at most one of signer, account and hash. A search
-   * that combines filters may stop early, with a short page and a cursor.
+   * Lists the matching xTs, newest first. Pass at most one of signer, account, hash and slot. A
+   * search that combines filters may stop early, with a short page and a cursor.
    */
   public Mono<Page<XtReport>> list(
       PageRequest request,
@@ -51,13 +52,21 @@ public final class XtReports {
       @Nullable ChainId chain,
       @Nullable Address signer,
       @Nullable Address account,
-      @Nullable Hash32 hash) {
+      @Nullable Hash32 hash,
+      @Nullable Slot slot) {
     var before = request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE);
     var name = status == null ? null : status.name();
     var called = status == null || status.wasCommitted() ? account : null;
     return search
         .search(
-            signer != null ? signer : account, called, hash, chain, name, before, request.fetch())
+            signer != null ? signer : account,
+            called,
+            hash,
+            slot == null ? null : slot.value(),
+            chain,
+            name,
+            before,
+            request.fetch())
         .collectList()
         .map(steps -> page(request, steps));
   }

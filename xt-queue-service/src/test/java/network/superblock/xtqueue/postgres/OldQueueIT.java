@@ -15,6 +15,7 @@ import network.superblock.api.xt.XtReport;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.http.PageRequest;
@@ -155,10 +156,13 @@ class OldQueueIT {
   @Test
   void readsOfOneXtReadOnlyItsRows() {
     var xt = id(51);
-    var byHash = reports.list(PageRequest.of(PAGE, null), null, null, null, null, xt.hash());
+    var byHash = reports.list(PageRequest.of(PAGE, null), null, null, null, null, xt.hash(), null);
+    var bySlot =
+        reports.list(PageRequest.of(PAGE, null), null, null, null, null, null, new Slot(51));
     for (var read :
         List.of(
             byHash,
+            bySlot,
             reports.find(xt),
             rows.sinceAdmission(xt),
             rows.eventsOf(xt, 0, 256),
@@ -206,6 +210,7 @@ class OldQueueIT {
         chain,
         filter.signer(),
         filter.account(),
+        null,
         null);
   }
 
