@@ -42,7 +42,9 @@ export async function find(term, network, cursor) {
   const hits = await collect([
     ...(term.kind === 'hash' ? [['xTs', xts(term.value)]] : []),
     ...(cursor ? [] : [['Superblocks', superblocks(term.value)]]),
-    ...(cursor || term.kind === 'hash' ? [] : [['Slots', superblockOfSlot(term.value)], ['xTs', xtsOfSlot(term.value)]]),
+    ...(cursor || term.kind === 'hash'
+      ? []
+      : [['Slots', superblockOfSlot(term.value)], ['xTs', xtsOfSlot(term.value)]]),
     ['Blocks', blocks],
   ]);
   // Anybody can wrap another user's transaction in a failing xT, so list such xTs only if there is no other hit.
