@@ -122,7 +122,8 @@ public final class TestL1 implements AutoCloseable {
   private static TestL1 start(
       Instant glamsterdam, List<ChainId> rollups, UnaryOperator<Bytes> settlementCode) {
     assumeTrue(Geth.isInstalled(), "needs geth");
-    var geth = GethL1.start(OPTIONS, glamsterdam);
+    // Without this flag, geth resubmits once a minute what a test has dropped or reorged out.
+    var geth = GethL1.start(OPTIONS, glamsterdam, "--txpool.nolocals");
     return new TestL1(geth.node(), geth, rollups, settlementCode);
   }
 

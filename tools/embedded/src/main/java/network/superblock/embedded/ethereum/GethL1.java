@@ -68,20 +68,23 @@ public final class GethL1 implements AutoCloseable {
    * Starts geth, mines a block at the current time, and then mines as the options say.
    *
    * @param glamsterdam when the fork activates: {@link #OSAKA}, {@link #GLAMSTERDAM} or any time
+   * @param overrides flags that are appended to the default flags, and so override them
    * @throws StartFailedException if geth is missing or fails, or a port or the directory is in use
    */
-  public static GethL1 start(NodeOptions options, Instant glamsterdam) {
+  public static GethL1 start(NodeOptions options, Instant glamsterdam, String... overrides) {
     var created = options.genesis().timestamp().orElse(Instant.EPOCH);
     // Block 0 has Osaka's header, so the fork comes after it.
     var fork = Math.max(glamsterdam.getEpochSecond(), created.getEpochSecond() + 1);
     // These flags undo what GethCommand sets for rollups.
     var flags =
-        List.of(
-            "--rpc.http-body-limit=5",
-            "--miner.gasprice=1000000",
-            "--gcmode=full",
-            "--cache=128",
-            "--override.amsterdam=" + fork);
+        new ArrayList<>(
+            List.of(
+                "--rpc.http-body-limit=5",
+                "--miner.gasprice=1000000",
+                "--gcmode=full",
+                "--cache=128",
+                "--override.amsterdam=" + fork));
+    flags.addAll(List.of(overrides));
     var genesis = options.genesis().at(created);
     var geth =
         Geth.start(
