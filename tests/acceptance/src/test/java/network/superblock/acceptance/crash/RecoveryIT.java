@@ -90,6 +90,26 @@ class RecoveryIT {
     commitsAtomically();
   }
 
+  @Test
+  @Tag("nightly")
+  void swaggerUiNamesAFrozenServiceWhoseOperationsAreMissing() {
+    var page = network.devnet().endpoints().console().resolve("/swagger-ui.html");
+    var orders = "[data-path='/api/v1/orders']";
+    try (var browser = Browser.start()) {
+      network.signal("STOP", "relayer-service");
+      try {
+        browser.visit(page);
+        browser.awaitParts(".info", "This document is incomplete.", "from relayer-service.");
+        assertThat(browser.count(orders)).isZero();
+      } finally {
+        network.signal("CONT", "relayer-service");
+      }
+      browser.visit(page);
+      browser.await().until(() -> browser.count(orders) > 0);
+      assertThat(browser.text(".info")).doesNotContain("This document is incomplete.");
+    }
+  }
+
   private void killAndAwaitReturn(String label) {
     new ServerProcess(network.process(label)).kill();
     network.awaitReady(label);
