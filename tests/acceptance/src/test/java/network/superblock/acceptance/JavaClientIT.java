@@ -140,6 +140,7 @@ class JavaClientIT {
             xts.ofAccount(from, 1, null),
             xts.ofAccountOn(from, B, 1, null),
             xts.signedBy(from, 1, null),
+            xts.inSlot(requireNonNull(xts.get(id).slot()), 500, null),
             xts.withHash(id.hash(), null))) {
       assertThat(page.items()).extracting(XtReport::xtId).contains(id);
     }
