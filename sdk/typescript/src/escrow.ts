@@ -127,7 +127,7 @@ async function escrowOf(network: Network, chainId: number, versions: Contracts[]
       address: orders, abi: ordersAbi, functionName: 'escrows', args: [orderId],
     });
     const status = STATUSES[code];
-    if (status !== 'None') return { status, execution: { chainId, user, nonce: BigInt(orderId), spenders: [orders] } };
+    if (status !== 'None') return { status, execution: { chainId, user, nonce: BigInt(orderId), spender: orders } };
   }
   return undefined;
 }
@@ -146,7 +146,7 @@ async function hintFor(network: Network, orderId: Hash, signal: AbortSignal) {
 
 /** Finds the xTs that contain the transaction which has filled the order. Anybody may have sent it. */
 async function xtsThatFilled(network: Network, rollup: PublicClient, execution: Execution, signal: AbortSignal) {
-  const { user, nonce, spenders: address } = execution;
+  const { user, nonce, spender: address } = execution;
   const event = { address, abi: ordersAbi, eventName: 'OrderExecuted', args: { user, nonce } } as const;
   const latest = await rollup.getBlock();
   for (const range of rangesBack(0n, latest.number)) {

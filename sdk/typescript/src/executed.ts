@@ -11,8 +11,8 @@ export type CommittedOrder = CommittedXt & {
   returned: Hex;
 };
 
-/** Identifies an order's event. `nonce` is Permit2's or the order's ID, and one of `spenders` must emit the event. */
-export type Execution = { chainId: number; user: Address; nonce: bigint; spenders: Address[] };
+/** Identifies an order's event. `nonce` is Permit2's or the order's ID, and `spender` must emit the event. */
+export type Execution = { chainId: number; user: Address; nonce: bigint; spender: Address };
 
 /**
  * Reads an order's return data from its event. Throws if the xT has no such event, which means that the relayer
@@ -33,8 +33,8 @@ export async function returnedBy(network: Network, execution: Execution, xt: Com
 }
 
 /** Returns an order's return data, if its event is among the logs. */
-export function returnedIn(all: Log[], { user, nonce, spenders }: Execution): Hex | undefined {
-  const logs = all.filter(({ address }) => spenders.some((spender) => isSame(address, spender)));
+export function returnedIn(all: Log[], { user, nonce, spender }: Execution): Hex | undefined {
+  const logs = all.filter(({ address }) => isSame(address, spender));
   return parseEventLogs({ abi: ordersAbi, eventName: 'OrderExecuted', args: { user, nonce }, logs }).at(0)?.args.result;
 }
 

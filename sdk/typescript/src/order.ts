@@ -16,15 +16,14 @@ import { explained, feeWithin, quoteFor } from './quote.js';
 import { requireReceivers } from './receiver.js';
 import { about, submit } from './submit.js';
 import { DEFAULT_SECONDS, type OrderParameters, checkDeadline, checkOrder, orderOf, termsOf } from './terms.js';
-import { allVersions } from './versions.js';
 import { abortable, kindOf, requireSigner, untilSignatureHolds } from './wallet.js';
 
 /** The body of `POST /api/v1/orders`. */
 export type SignedOrder = {
   chainId: number;
   user: Address;
-  /** The Orders contract that the user has signed for. Without it, the relayer takes its default version. */
-  spender?: Address;
+  /** The Orders contract that the user has signed for. */
+  spender: Address;
   permit: { permitted: { token: Address; amount: bigint }; nonce: bigint; deadline: bigint };
   order: {
     app: Address;
@@ -185,8 +184,7 @@ export async function waitForOrder(
   check.rule(() => typeof signed?.signature === 'string', 'a signed order')(signed, 'signed');
   checkWaitOptions(parameters);
   const { chainId, user, spender, permit } = signed;
-  const spenders = spender ? [spender] : allVersions(network).map(({ orders }) => orders);
-  const execution = { chainId, user, nonce: BigInt(permit.nonce), spenders };
+  const execution = { chainId, user, nonce: BigInt(permit.nonce), spender };
   const backOff = new BackOff();
   const follow = async (signal: AbortSignal) => {
     const post = () => relay(network, signed, abi, { signal }, true);

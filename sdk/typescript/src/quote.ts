@@ -115,7 +115,7 @@ async function askRelayer(network: Network, terms: Terms, parameters: OrderParam
   const { chainId, user, token, forApp: amount, app, data, onchain, contracts: { orders: spender } } = terms;
   const offer = await request(relayerOf(network), 'relayer', undefined, signal);
   if (!isAddress(offer?.address)) throw refused('its terms cannot be read');
-  if (![offer.orders, offer.spenders].flat().some((served) => isSame(served, spender))) {
+  if (![offer.spenders].flat().some((served) => isSame(served, spender))) {
     throw refused(`it does not use the Orders contract ${spender}; check the mailbox and the version of this package`);
   }
   const { abi, signatureGas } = parameters;

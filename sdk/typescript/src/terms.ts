@@ -9,7 +9,7 @@ import * as check from './input.js';
 import { type Network, type Version, rollupClient } from './network.js';
 import type { OrderQuote } from './quote.js';
 import {
-  type Contracts, contractsOf, deployedOn, remembered, requireDeployed, targetOf, withBridge,
+  type Contracts, checkTarget, contractsOf, deployedOn, remembered, requireDeployed, withBridge,
 } from './versions.js';
 
 /** An order's default lifetime. It is long enough that an OP rollup can still execute the order after an outage. */
@@ -130,7 +130,8 @@ export async function termsOf(
   const { spend, receive, feeFromProceeds = false } = parameters;
   const token = spentToken(chainId, parameters, onchain);
   const data = encodeFunctionData(parameters);
-  const app = await targetOf(network, { chainId, to: parameters.address, data });
+  const { address: app } = parameters;
+  await checkTarget(network, { chainId, to: app, data });
   const ofBridge = withBridge(network, app);
   const usesAccount = !!ofBridge && parameters.functionName === 'sendAndCall';
   // The rollup on which the receiver is paid checks the minimum with the same contract.

@@ -98,27 +98,20 @@ export function accountOf({ bridge }: Contracts, home: number, owner: Address): 
   return cloneOf(bridge, ACCOUNT_CODE, home, owner);
 }
 
-/**
- * Checks that the rollups have the bridge or the Orders that a call goes to, and returns where the call must go. That
- * differs from `to` only if an unpinned program sends a wrapper home, which only the bridge that minted it can do.
- */
-export async function targetOf(network: Network, call: { chainId: number; to: Address; data: Hex }): Promise<Address> {
+/** Checks that the rollups have the bridge or the Orders that a call goes to, and that it names no other's wrapper. */
+export async function checkTarget(network: Network, call: { chainId: number; to: Address; data: Hex }): Promise<void> {
   const { chainId, to, data } = call;
   const called = allVersions(network).find((it) => isAddressEqual(it.bridge, to) || isAddressEqual(it.orders, to));
-  if (!called) return to;
+  if (!called) return;
   const transfer = isAddressEqual(called.bridge, to) ? transferIn(data) : undefined;
   const wrapper = transfer && await wrapperAt(network, chainId, transfer.token);
-  const contracts = wrapper?.contracts ?? called;
-  if (wrapper && contracts.version !== called.version && (network.version || transfer.hasCalls)) {
-    throw otherVersion(wrapper, called);
-  }
+  if (wrapper && wrapper.contracts.version !== called.version) throw otherVersion(wrapper, called);
   const [, peerHasIt] = await Promise.all([
-    requireDeployed(network, [chainId], contracts),
+    requireDeployed(network, [chainId], called),
     // If the peer is unknown or down, the simulation says so more clearly.
-    !transfer || isDeployed(network, transfer.peer, contracts).catch(() => true),
+    !transfer || isDeployed(network, transfer.peer, called).catch(() => true),
   ]);
-  if (transfer && !peerHasIt) throw lacking(transfer.peer, contracts);
-  return wrapper ? contracts.bridge : to;
+  if (transfer && !peerHasIt) throw lacking(transfer.peer, called);
 }
 
 /** Creates the error for a wrapper, or its reserve, that is used with another version than its own. */
@@ -144,12 +137,12 @@ function lacking(chainId: number, { version }: Contracts): VersionError {
     + 'Check your `mailbox`, or ask its admin to deploy them.', version, chainId);
 }
 
-function transferIn(data: Hex): { peer: number; token: Address; hasCalls: boolean } | undefined {
+function transferIn(data: Hex): { peer: number; token: Address } | undefined {
   try {
     const { functionName, args } = decodeFunctionData({ abi: bridgeAbi, data });
-    if (functionName === 'sendAndCall') return { peer: Number(args[0].chainId), token: args[0].token, hasCalls: true };
-    if (functionName === 'introduce') return { peer: Number(args[0]), token: zeroAddress, hasCalls: false };
-    return functionName === 'send' ? { peer: Number(args[0]), token: args[1], hasCalls: false } : undefined;
+    if (functionName === 'sendAndCall') return { peer: Number(args[0].chainId), token: args[0].token };
+    if (functionName === 'introduce') return { peer: Number(args[0]), token: zeroAddress };
+    return functionName === 'send' ? { peer: Number(args[0]), token: args[1] } : undefined;
   } catch {
     return undefined;
   }

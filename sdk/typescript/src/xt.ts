@@ -12,7 +12,7 @@ import * as check from './input.js';
 import { type Network, getAddresses, rollupClient, timeOf } from './network.js';
 import type { Schemas } from './openapi.js';
 import { about, idOf, submit } from './submit.js';
-import { allVersions, targetOf } from './versions.js';
+import { allVersions, checkTarget } from './versions.js';
 
 const MAX_ADDED_LEGS = 8;
 const MAX_VIEWS = 8;
@@ -180,8 +180,9 @@ async function prepare<calls extends readonly unknown[]>(
 ): Promise<{ prepared: PreparedXt; reused: boolean }> {
   checkParameters(parameters, '');
   const given = parameters.calls as readonly any[];
-  const legs = byChain(await Promise.all(given.map((call, index) => ownCall(client, call, index))
-    .map(async (call) => ({ ...call, to: call.to && await targetOf(network, { ...call, to: call.to }) }))));
+  const own = given.map((call, index) => ownCall(client, call, index));
+  await Promise.all(own.map((call) => call.to && checkTarget(network, { ...call, to: call.to })));
+  const legs = byChain(own);
   if (legs.length === 0) throw new BaseError('An xT needs a call.');
   const serveFrom = client.account?.address ?? legs[0][0].from;
   const response = await request(network, simulates ? 'xts/prepare?simulate=true' : 'xts/prepare', {

@@ -26,7 +26,7 @@ async function connect(t, quote) {
   const routes = {
     [`/rpc/${A}`]: forwardTo(a),
     [`/rpc/${B}`]: forwardTo(b),
-    relayer: () => ({ address: sender, orders }),
+    relayer: () => ({ address: sender, spenders: [orders] }),
     'orders/quote': () => ({ fee: '5', leastFee: '4', refundFee: '2', returnData: id(42), ...quote }),
   };
   const started = await start(t, routes);

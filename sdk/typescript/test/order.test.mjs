@@ -10,7 +10,7 @@ import {
 
 const token = `0x${'70'.repeat(20)}`;
 const relayer = `0x${'88'.repeat(20)}`;
-const terms = { address: relayer, orders: addresses.orders };
+const terms = { address: relayer, spenders: [addresses.orders] };
 const quote = { fee: '5', leastFee: '4', returnData: '0x' };
 const parameters = {
   address: app,
@@ -97,7 +97,7 @@ const hostileTerms = {
   'asks for too much': [{ fee: '7', leastFee: '6' }, /its fee is 6, and maxFee allows 5/],
   'asks for a fee that nobody has allowed': [{}, /maxFee allows 0/, { maxFee: undefined }],
   'asks for a negative fee': [{ fee: '-1' }, /cannot be read/],
-  'names another spender': [{ orders: relayer }, /does not use the Orders contract/],
+  'names another spender': [{ spenders: [relayer] }, /does not use the Orders contract/],
 };
 for (const [name, [change, message, own]] of Object.entries(hostileTerms)) {
   test(`nothing is signed if the relayer ${name}`, async (t) => {

@@ -13,7 +13,7 @@ const connect = (t, settings) => start(t, {
   [`/rpc/${A}`]: forwardTo(a),
   [`/rpc/${B}`]: forwardTo(b),
   rollups: () => ({ rollups: [{ chainId: A, active: true }, { chainId: B, active: true }, { chainId: 5 }] }),
-  relayer: () => ({ address: sender, orders: v1.orders, spenders: [v1.orders, v2.orders] }),
+  relayer: () => ({ address: sender, spenders: [v1.orders, v2.orders] }),
   'orders/quote': () => ({ fee: '0', leastFee: '0', refundFee: '0', returnData: '0x' }),
 }, settings);
 const ofBridge = ({ bridge }, functionName, ...args) => ({ address: bridge, abi: bridgeAbi, functionName, args });
@@ -82,7 +82,7 @@ test('a wrapper goes home through the bridge that minted it', async (t) => {
   const { client, sentTo } = await connect(t);
   for (const version of [v1, v2]) {
     const token = await wrapperOn(a, version, B, gold);
-    const call = ofBridge(v2, 'send', B, token, 1n, sender);
+    const call = ofBridge(version, 'send', B, token, 1n, sender);
 
     assert.equal((await client.buildRoute(toB({ spend: { token, amount: 1n } }))).call().to, version.bridge);
     await assert.rejects(client.sendXt({ calls: [asCall(call)] }), { problem: 'not-found' });
@@ -93,12 +93,19 @@ test('a wrapper goes home through the bridge that minted it', async (t) => {
   }
 });
 
-test("a pinned program cannot send another version's wrapper, which version 1 would lock as a new token", async (t) => {
-  const { client } = await connect(t, { version: 1 });
-  const token = await wrapperOn(a, v2, B, gold);
-  const mixed = { name: 'VersionError', needed: 2, chainId: undefined };
-  await assert.rejects(client.buildRoute(toB({ spend: { token, amount: 1n } })), mixed);
-  await assert.rejects(client.sendXt({ calls: [asCall(ofBridge(v1, 'send', B, token, 1n, app))] }), mixed);
+test("a call that names another version's wrapper is refused, and never sent elsewhere", async (t) => {
+  const [{ client, signed, sentTo }, { client: pinned }] = [await connect(t), await connect(t, { version: 1 })];
+  const mixed = (needed) => ({ name: 'VersionError', needed, chainId: undefined });
+  for (const [called, own, needed] of [[v1, v2, 2], [v2, v1, 1]]) {
+    const token = await wrapperOn(a, own, B, gold);
+    const call = ofBridge(called, 'send', B, token, 1n, app);
+    await assert.rejects(client.sendXt({ calls: [asCall(call)] }), mixed(needed));
+    await assert.rejects(client.signOrder({ ...call, spend: { token } }), mixed(needed));
+  }
+  assert.deepEqual([signed, sentTo('xts/prepare')], [[], []]);
+
+  const spend = { token: await wrapperOn(a, v2, B, gold), amount: 1n };
+  await assert.rejects(pinned.buildRoute(toB({ spend })), mixed(2));
 });
 
 test('a route uses the version of its reserve, or of the wrapper that it offers', async (t) => {

@@ -27,7 +27,7 @@ async function newUser(t, model, { domain = { version: '1', chainId: A }, ether 
     await write(token, 'setDomain', domainSeparator({ domain: { name: 'Gold', verifyingContract: token, ...domain } }));
   }
   const { network } = await start(t, {
-    relayer: () => ({ address: sender, orders: addresses.orders }),
+    relayer: () => ({ address: sender, spenders: [addresses.orders] }),
     'orders/quote': () => ({ fee: '0', leastFee: '0', returnData: '0x' }),
     [`/rpc/${A}`]: forwardTo(a),
     [`/rpc/${B}`]: forwardTo(b),

@@ -57,21 +57,22 @@ apps:
     tag: *orders
     response:
       address: &relayer "0x00000000000000000000000000000000000000cc"
-      orders: "0x00000000000000000000000000000000000000dd"
-      spenders: ["0x00000000000000000000000000000000000000dd"]
+      orders: &spender "0x00000000000000000000000000000000000000dd"
+      spenders: [*spender]
       senders: [*relayer]
       chains: [77777, 88888]
       fees: [{chainId: 77777, token: &token "0x00000000000000000000000000000000000000ee", perEther: "3000000000"}]
       otherTokensFree: false
   relayer.quote:
     tag: *orders
-    request: {chainId: 77777, user: *user, token: *token, amount: "1000", app: *app, data: "0xcafe"}
+    request: {chainId: 77777, user: *user, spender: *spender, token: *token, amount: "1000", app: *app, data: "0xcafe"}
     response: {fee: "10", leastFee: "8", returnData: "0x"}
   relayer.relay:
     tag: *orders
     request:
       chainId: 77777
       user: *user
+      spender: *spender
       permit: {permitted: {token: *token, amount: "1010"}, nonce: "7", deadline: "1800000000"}
       order:
         app: *app

@@ -52,7 +52,9 @@ export async function buyTicket(wallet, shop, id, amount) {
     receiver: user,
   });
 
-  const unsigned = { chainId: A, user, token: zeroAddress, amount: `${amount}`, app: BRIDGE, data, onchain: true };
+  const unsigned = {
+    chainId: A, user, spender: ORDERS, token: zeroAddress, amount: `${amount}`, app: BRIDGE, data, onchain: true,
+  };
   const [quote, terms, block] = await Promise.all([api('orders/quote', unsigned), api('relayer'), a.getBlock()]);
   const fee = BigInt(quote.fee);
   const order = {

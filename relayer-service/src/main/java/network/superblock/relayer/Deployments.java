@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.AppContracts;
@@ -15,17 +14,15 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.relayer.RelayResult.Refusal;
 import network.superblock.relayer.RelayResult.Refused;
-import network.superblock.relayer.postgres.DefaultVersionRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import reactor.core.publisher.Mono;
 
 /**
  * Knows which versions of {@code Orders} and the bridge each rollup has. Methods may block, and
  * throw a {@link NodeException}. Thread-safe.
  */
 @Component
-public final class Deployments {
+final class Deployments {
 
   static final Refused UNKNOWN_SPENDER =
       new Refused(
@@ -35,17 +32,11 @@ public final class Deployments {
   private final Map<ChainId, List<AppContracts>> deployed = new ConcurrentHashMap<>();
 
   private final Address mailbox;
-  private final List<ChainId> chains;
   private final SuperblockClient network;
-  private final DefaultVersionRepository table;
-  private final AtomicReference<@Nullable AppContracts> storedDefault = new AtomicReference<>();
 
-  Deployments(
-      RelayerProperties settings, SuperblockClient network, DefaultVersionRepository table) {
+  Deployments(RelayerProperties settings, SuperblockClient network) {
     this.mailbox = settings.mailbox();
-    this.chains = settings.chains().stream().map(ChainId::new).toList();
     this.network = network;
-    this.table = table;
   }
 
   /** Looks for the versions that a rollup has lacked so far. */
@@ -56,44 +47,11 @@ public final class Deployments {
         AppContracts.all(mailbox).stream()
             .filter(it -> has(chain, it) || !node.codeAt(it.bridge()).isEmpty());
     deployed.put(chain, versions.toList());
-    if (storedDefault.get() == null && deployed.keySet().containsAll(chains)) {
-      oldestDeployed().ifPresent(oldest -> remember(table.storeOnce(oldest.version())));
-    }
-  }
-
-  /**
-   * Returns the version for an order that names no spender. It is the oldest that any rollup had
-   * when the relayer first saw them all, because apps from before the next version name none. It
-   * never changes afterwards, because anybody can deploy an older version.
-   */
-  public AppContracts defaultVersion() {
-    if (storedDefault.get() == null) {
-      remember(table.stored());
-    }
-    if (storedDefault.get() == null && deployed.isEmpty()) {
-      chains.forEach(this::read);
-    }
-    return Optional.ofNullable(storedDefault.get())
-        .or(this::oldestDeployed)
-        .orElse(AppContracts.newest(mailbox));
-  }
-
-  private void remember(Mono<Integer> stored) {
-    var all = AppContracts.all(mailbox);
-    stored.blockOptional().ifPresent(version -> storedDefault.set(all.get(version - 1)));
-  }
-
-  private Optional<AppContracts> oldestDeployed() {
-    return AppContracts.all(mailbox).stream()
-        .filter(version -> chains.stream().anyMatch(chain -> has(chain, version)))
-        .findFirst();
   }
 
   /** Finds the version of a request's spender; empty if no version has that address. */
-  Optional<AppContracts> versionOf(@Nullable Address spender) {
-    return spender == null
-        ? Optional.of(defaultVersion())
-        : AppContracts.withOrders(mailbox, spender);
+  Optional<AppContracts> versionOf(Address spender) {
+    return AppContracts.withOrders(mailbox, spender);
   }
 
   /** Returns the version of a stored order. One without a spender is from before version 2. */

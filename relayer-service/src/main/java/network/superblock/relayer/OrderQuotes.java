@@ -20,6 +20,7 @@ import network.superblock.relayer.OrderSimulation.Succeeds;
 import network.superblock.relayer.RelayResult.Refusal;
 import network.superblock.relayer.RelayResult.Refused;
 import network.superblock.relayer.jsonrpc.OrderReads;
+import network.superblock.service.jsonrpc.CallTrace;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -60,7 +61,8 @@ public final class OrderQuotes {
   public Mono<RelayResult> quote(String caller, UnsignedOrder order) {
     return Mono.fromFuture(() ->
             CompletableFuture.supplyAsync(
-                () -> computeQuote(caller, order), Thread::startVirtualThread))
+                () -> CallTrace.callFor(caller, () -> computeQuote(caller, order)),
+                Thread::startVirtualThread))
         .timeout(
             ApiLimits.RELAYER_TIMEOUT,
             Mono.just(new RelayResult.Busy("The relayer has no quote yet. Retry the request")));
@@ -68,10 +70,7 @@ public final class OrderQuotes {
 
   private RelayResult computeQuote(String caller, UnsignedOrder order) {
     try {
-      var version =
-          order.opensOnchain() && order.spender() == null
-              ? Optional.of(AppContracts.newest(settings.mailbox()))
-              : deployments.versionOf(order.spender());
+      var version = deployments.versionOf(order.spender());
       if (version.isEmpty()) {
         return Deployments.UNKNOWN_SPENDER;
       }

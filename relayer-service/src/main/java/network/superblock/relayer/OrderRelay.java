@@ -227,8 +227,11 @@ public final class OrderRelay {
   /** Gives an accepted order its next xT. Its simulation shows whether the order is at fault. */
   private RelayResult retry(Relay relay) {
     var stored = table.details(relay.id()).blockOptional().orElseThrow();
-    var signed = json.readValue(stored.request().toArray(), SignedOrder.class);
-    var order = new AuthorizedOrder.Signed(signed, deployments.versionOfStored(stored.spender()));
+    var version = deployments.versionOfStored(stored.spender());
+    // Rows of formats 1 and 1.1 have no spender in their JSON.
+    var request = json.readTree(stored.request().toArray()).asObject();
+    request.put("spender", version.orders().toString());
+    var order = new AuthorizedOrder.Signed(json.treeToValue(request, SignedOrder.class), version);
     var result = attempt(relay, order, withNonceOf(relay.request()), false);
     return switch (result) {
       case Refused(var refusal, var detail)
@@ -387,7 +390,7 @@ public final class OrderRelay {
   }
 
   private PreparedXt prepare(Relay relay, UnsignedXt calls) {
-    return Preparation.of(network, relay.caller(), /* checkFunds= */ true, calls);
+    return network.xts().prepareSignedFor(relay.caller(), /* checkFunds= */ true, calls);
   }
 
   private static OrderCost costOf(PreparedXt prepared) {
@@ -423,11 +426,10 @@ public final class OrderRelay {
   }
 
   private Outbox.Payload payloadOf(AuthorizedOrder order) {
-    // The spender has its own column, because the previous release refuses unknown JSON fields.
     var request =
         switch (order) {
           case AuthorizedOrder.Signed(var it, _) ->
-              Bytes.of(json.writeValueAsBytes(it.withQuote(null).withSpender(null)));
+              Bytes.of(json.writeValueAsBytes(it.withQuote(null)));
           case AuthorizedOrder.Opened _ -> Bytes.EMPTY;
         };
     return new Outbox.Payload(request, order.contracts().orders().bytes());

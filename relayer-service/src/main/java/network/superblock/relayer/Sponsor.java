@@ -282,7 +282,7 @@ final class Sponsor {
    * rollup.
    */
   private Optional<PreparedXt> prepare(String caller, UnsignedXt calls) {
-    return ask(() -> Preparation.of(network, caller, /* checkFunds= */ false, calls));
+    return ask(() -> network.xts().prepareSignedFor(caller, /* checkFunds= */ false, calls));
   }
 
   /** Makes a request as {@link #prepare} does, and converts its failures for the wallet. */

@@ -414,7 +414,9 @@ class OnchainOrderIT {
   @Test
   void theQuoteOfAnOnchainOrderRunsCallsThatWorkAndItsFeesPayForFillAndRefund() {
     var quote =
-        quote(new UnsignedOrder(A, USER, Address.ZERO, AMOUNT, APP, Bytes.EMPTY, null).asOnchain());
+        quote(
+            new UnsignedOrder(A, USER, Address.ZERO, AMOUNT, APP, Bytes.EMPTY, CONTRACTS.orders())
+                .asOnchain());
     var calls = lastCalls();
     var opened = send(USER, calls.getFirst().input(), calls.getFirst().wei().amount());
     send(STRANGER, calls.getLast().input(), BigInteger.ZERO);
@@ -436,7 +438,9 @@ class OnchainOrderIT {
     NODE.call("evm_mine");
 
     var quote =
-        quote(new UnsignedOrder(A, USER, Address.ZERO, AMOUNT, APP, Bytes.EMPTY, null).asOnchain());
+        quote(
+            new UnsignedOrder(A, USER, Address.ZERO, AMOUNT, APP, Bytes.EMPTY, CONTRACTS.orders())
+                .asOnchain());
 
     assertThat(quote.refundFee()).isEqualTo(BigInteger.valueOf(2 * 1_000 * RefundCost.MAX_GAS));
   }
@@ -447,7 +451,13 @@ class OnchainOrderIT {
     var quote =
         quote(
             new UnsignedOrder(
-                A, USER, TOKEN, BigInteger.valueOf(1_000_000), CONTRACTS.bridge(), data, null));
+                A,
+                USER,
+                TOKEN,
+                BigInteger.valueOf(1_000_000),
+                CONTRACTS.bridge(),
+                data,
+                CONTRACTS.orders()));
 
     var input = quote.fee().add(BigInteger.valueOf(1_000_000));
     var left = input.subtract(input.divide(BigInteger.valueOf(100))).subtract(quote.fee());

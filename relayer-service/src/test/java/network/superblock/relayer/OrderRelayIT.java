@@ -3,6 +3,7 @@ package network.superblock.relayer;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.relayer.Samples.A;
 import static network.superblock.relayer.Samples.ORDER;
+import static network.superblock.relayer.Samples.ORDERS;
 import static network.superblock.relayer.Samples.PERMIT;
 import static network.superblock.relayer.Samples.SIGNATURE;
 import static network.superblock.relayer.Samples.SIGNED;
@@ -291,8 +292,8 @@ class OrderRelayIT {
     var smartSignature = SIGNATURE.concat(SIGNATURE);
     for (var order :
         List.of(
-            new SignedOrder(A, address(1), PERMIT, other, SIGNATURE, null),
-            new SignedOrder(A, address(2), PERMIT, ORDER, smartSignature, null))) {
+            new SignedOrder(A, address(1), PERMIT, other, SIGNATURE, null, ORDERS),
+            new SignedOrder(A, address(2), PERMIT, ORDER, smartSignature, null, ORDERS))) {
       end(relayed(quoted(order)), StatusName.COMMITTED);
     }
     queue.ordersAreValid = false;
@@ -323,14 +324,10 @@ class OrderRelayIT {
   }
 
   @Test
-  void aQuoteCannotMakeTheRelayerPayMoreThanTheFeeOrRefuseAnOrder() {
+  void aQuoteCannotMakeTheRelayerPayMoreThanTheFee() {
     queue.quoteSurcharge = 1_000;
     end(relayed(quoted(SIGNED)), StatusName.COMMITTED);
     assertThat(relayer.stored(SIGNED.id()).cost().values()).containsOnly(Wei.of(6_000_000));
-
-    queue.refusesQuotes = true;
-    relayed(quoted(ofUser(1)));
-    assertThat(queue.simulations).hasValue(2);
   }
 
   @Test
@@ -365,31 +362,11 @@ class OrderRelayIT {
   }
 
   @Test
-  void anOlderVersionThatSomebodyDeploysLaterDoesNotBecomeTheDefault() {
+  void aStoredOrderResumesWithItsSpenderAndOneOfFormat1WithVersion1() {
     queue.versions.replaceAll((_, _) -> VERSIONS);
-    relayer.deployments.read(A);
-    relayed(SIGNED);
-    assertThat(calledContract()).isEqualTo(VERSIONS.getLast().orders());
-
-    assertThat(relayer.restarted().deployments.defaultVersion()).isEqualTo(VERSIONS.getLast());
-  }
-
-  @Test
-  void onAnUpgradedNetworkTheDefaultIsTheOldestVersionOfAnyRollup() {
-    DATABASE.execute("DELETE FROM default_version");
-    queue.versions.put(Samples.B, VERSIONS);
-
-    assertThat(relayer.restarted().deployments.defaultVersion()).isEqualTo(VERSIONS.getFirst());
-  }
-
-  @Test
-  void aStoredOrderResumesWithItsSpenderAndOneOfTheReleaseWithVersion1() {
-    queue.versions.replaceAll((_, _) -> VERSIONS);
-    end(relayed(SIGNED.withSpender(VERSIONS.getLast().orders())), StatusName.EXPIRED);
-    assertThat(relayer.outbox.requestOf(relayer.stored(SIGNED.id())).toArray())
-        .as("the previous release refuses unknown fields")
-        .asString()
-        .doesNotContain("spender");
+    end(relayed(SIGNED), StatusName.EXPIRED);
+    DATABASE.execute(
+        "UPDATE relay SET request = convert_to((convert_from(request, 'UTF8')::jsonb - 'spender')::text, 'UTF8')");
 
     var restarted = relayer.restarted();
     restarted.follow(Duration.ZERO);
@@ -407,7 +384,7 @@ class OrderRelayIT {
     var order = SIGNED.withSpender(oldest.orders());
     var send = BridgeContract.send(Samples.B, Samples.TOKEN, BigInteger.TEN, USER);
     var transfer =
-        new UnsignedOrder(A, USER, Samples.TOKEN, BigInteger.TEN, oldest.bridge(), send, null);
+        new UnsignedOrder(A, USER, Samples.TOKEN, BigInteger.TEN, oldest.bridge(), send, ORDERS);
     assertThat(post(order)).asString().contains("VERSION_NOT_DEPLOYED", "Rollup 901");
 
     queue.versions.put(A, VERSIONS);
@@ -422,7 +399,7 @@ class OrderRelayIT {
   @Test
   void aSpenderMustBeAVersionThatCanRunTheOrder() {
     var inEther =
-        new UnsignedOrder(A, USER, Address.ZERO, BigInteger.TEN, Samples.APP, Bytes.EMPTY, null);
+        new UnsignedOrder(A, USER, Address.ZERO, BigInteger.TEN, Samples.APP, Bytes.EMPTY, ORDERS);
 
     assertThat(
             List.of(
@@ -456,14 +433,14 @@ class OrderRelayIT {
             BigInteger.ONE,
             USER);
     var data = BridgeContract.sendAndCall(request);
-    return new UnsignedOrder(A, USER, Samples.TOKEN, BigInteger.TEN, bridge, data, null);
+    return new UnsignedOrder(A, USER, Samples.TOKEN, BigInteger.TEN, bridge, data, ORDERS);
   }
 
   @Test
   void anOrderWithAPermitIsSimulatedOnce() {
     var approval = new SignedOrder.Approval(BigInteger.TEN, BigInteger.TEN, SIGNATURE, null);
 
-    relayed(quoted(new SignedOrder(A, USER, PERMIT, ORDER, SIGNATURE, approval)));
+    relayed(quoted(new SignedOrder(A, USER, PERMIT, ORDER, SIGNATURE, approval, ORDERS)));
 
     assertThat(queue.simulations).hasValue(1);
   }
@@ -492,10 +469,10 @@ class OrderRelayIT {
   }
 
   private static SignedOrder ofUser(int user) {
-    return new SignedOrder(A, address(user), PERMIT, ORDER, SIGNATURE, null);
+    return new SignedOrder(A, address(user), PERMIT, ORDER, SIGNATURE, null, ORDERS);
   }
 
   private static SignedOrder reshaped() {
-    return new SignedOrder(A, USER, PERMIT, ORDER, SIGNATURE.slice(0, 64), null);
+    return new SignedOrder(A, USER, PERMIT, ORDER, SIGNATURE.slice(0, 64), null, ORDERS);
   }
 }

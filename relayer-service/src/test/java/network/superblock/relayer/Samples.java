@@ -10,6 +10,7 @@ import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.XtQuote;
 import network.superblock.contracts.AppContracts;
+import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.OrdersContract.Order;
 import network.superblock.contracts.Permit2.Permit;
 import network.superblock.contracts.Permit2.TokenPermissions;
@@ -24,6 +25,7 @@ final class Samples {
   static final ChainId A = new ChainId(901);
   static final ChainId B = new ChainId(902);
   static final Address MAILBOX = address(0xa1);
+  static final Address ORDERS = OrdersContract.address(MAILBOX);
   static final Address USER = address(0xa2);
   static final Address APP = address(0xa3);
   static final Address TOKEN = address(0xab);
@@ -60,7 +62,7 @@ final class Samples {
   }
 
   static SignedOrder signed(ChainId chain, Permit permit, Order order) {
-    return new SignedOrder(chain, USER, permit, order, SIGNATURE, null);
+    return new SignedOrder(chain, USER, permit, order, SIGNATURE, null, ORDERS);
   }
 
   static AuthorizedOrder authorized(SignedOrder signed) {

@@ -89,9 +89,6 @@ final class ScriptedNetwork implements AutoCloseable {
   /** How much higher the fee caps of an xT from a quote are. */
   volatile long quoteSurcharge;
 
-  /** Whether the queue is of a release that has no quotes. */
-  volatile boolean refusesQuotes;
-
   /** Whether an order's call on its own rollup gets as far as the mailbox. */
   volatile boolean ordersAreValid = true;
 
@@ -300,9 +297,6 @@ final class ScriptedNetwork implements AutoCloseable {
       return problem("sequencer-declined", 502);
     }
     var reuses = xt.quote() != null;
-    if (reuses && refusesQuotes) {
-      return problem("malformed-body", 400);
-    }
     lastCalls.set(xt);
     simulations.addAndGet(reuses ? 0 : 1);
     var it = OrderXtsTest.prepared(xt, reuses ? feeCap + quoteSurcharge : feeCap, List.of());

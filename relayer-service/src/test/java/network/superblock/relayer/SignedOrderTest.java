@@ -4,6 +4,7 @@ import static network.superblock.relayer.Samples.A;
 import static network.superblock.relayer.Samples.B;
 import static network.superblock.relayer.Samples.FEE;
 import static network.superblock.relayer.Samples.ORDER;
+import static network.superblock.relayer.Samples.ORDERS;
 import static network.superblock.relayer.Samples.PERMIT;
 import static network.superblock.relayer.Samples.RECIPIENT;
 import static network.superblock.relayer.Samples.SIGNATURE;
@@ -45,7 +46,13 @@ class SignedOrderTest {
   private static final BigInteger LARGEST = BigInteger.TWO.pow(256).subtract(BigInteger.ONE);
   private static final SignedOrder APPROVED =
       new SignedOrder(
-          A, USER, PERMIT, ORDER, SIGNATURE, new Approval(LARGEST, LARGEST, SIGNATURE, LARGEST));
+          A,
+          USER,
+          PERMIT,
+          ORDER,
+          SIGNATURE,
+          new Approval(LARGEST, LARGEST, SIGNATURE, LARGEST),
+          ORDERS);
 
   static List<Named<Function<BigInteger, Object>>> numbers() {
     var permitted = PERMIT.permitted();
@@ -84,6 +91,7 @@ class SignedOrderTest {
         "/chainId",
         "/user",
         "/signature",
+        "/spender",
         "/permit",
         "/permit/nonce",
         "/permit/deadline",
@@ -148,8 +156,8 @@ class SignedOrderTest {
             List.of(
                 SIGNED.id(),
                 signed(B, PERMIT, ORDER).id(),
-                new SignedOrder(A, address(7), PERMIT, ORDER, SIGNATURE, null).id(),
-                new SignedOrder(A, USER, PERMIT, ORDER, Bytes.fromHex("0x01"), null).id()))
+                new SignedOrder(A, address(7), PERMIT, ORDER, SIGNATURE, null, ORDERS).id(),
+                new SignedOrder(A, USER, PERMIT, ORDER, Bytes.fromHex("0x01"), null, ORDERS).id()))
         .doesNotHaveDuplicates();
     assertThat(APPROVED.id()).isEqualTo(SIGNED.id());
   }
@@ -169,11 +177,11 @@ class SignedOrderTest {
   }
 
   private static String executionWith(Approval approval) {
-    return new SignedOrder(A, USER, PERMIT, ORDER, SIGNATURE, approval).execution().toHex();
+    return new SignedOrder(A, USER, PERMIT, ORDER, SIGNATURE, approval, ORDERS).execution().toHex();
   }
 
   private static SignedOrder withSizes(int data, int signature) {
     var order = order(Bytes.of(new byte[data]), RECIPIENT, FEE);
-    return new SignedOrder(A, USER, PERMIT, order, Bytes.of(new byte[signature]), null);
+    return new SignedOrder(A, USER, PERMIT, order, Bytes.of(new byte[signature]), null, ORDERS);
   }
 }

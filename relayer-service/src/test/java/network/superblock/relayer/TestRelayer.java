@@ -12,13 +12,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import network.superblock.api.ApiJson;
 import network.superblock.client.SuperblockClient;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.relayer.domain.Relay;
 import network.superblock.relayer.jsonrpc.OrderReads;
 import network.superblock.relayer.jsonrpc.RollupNodes;
-import network.superblock.relayer.postgres.DefaultVersionRepository;
 import network.superblock.relayer.postgres.OnchainOrderRepository;
 import network.superblock.relayer.postgres.RelayRepository;
 import network.superblock.relayer.postgres.RelayRow;
@@ -89,7 +89,7 @@ final class TestRelayer implements AutoCloseable {
     outboxes = () -> new Outbox(observed, keys, client, ApiJson.MAPPER, clock, meters);
     outbox = outboxes.get();
     var reads = new OrderReads(settings, nodes);
-    deployments = new Deployments(settings, client, database.of(DefaultVersionRepository.class));
+    deployments = new Deployments(settings, client);
     quotes = new OrderQuotes(settings, deployments, funds, client, reads, clock);
     orders =
         new OrderRelay(
@@ -126,7 +126,7 @@ final class TestRelayer implements AutoCloseable {
             refunder,
             clock);
     outbox.reload();
-    var _ = deployments.defaultVersion();
+    settings.chains().forEach(chain -> deployments.read(new ChainId(chain)));
     network.reads.set(0);
     queries.clear();
   }
@@ -134,7 +134,6 @@ final class TestRelayer implements AutoCloseable {
   private static TestRepositories emptied(TestRepositories database) {
     database.migrateTo("latest");
     database.execute("DELETE FROM relay; DELETE FROM onchain_order; DELETE FROM scanned_block");
-    database.execute("DELETE FROM default_version");
     return database;
   }
 

@@ -13,7 +13,6 @@ import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -50,7 +49,6 @@ import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.TestNetwork;
@@ -321,21 +319,6 @@ class PreparationIT {
     var response = prepareJson(ApiJson.MAPPER.writeValueAsString(forB), "");
     assertProblem(response, 400, "malformed-body");
     assertThat(response.as(Problem.class).detail()).contains("not signed for chain " + A);
-  }
-
-  @Test
-  void aSequencerTakesThePreviousReleasesRequestWithoutAuthorizations() {
-    var sent = new AtomicReference<SimulateLegRequest>();
-    onA.measures(query -> {
-      sent.set(query);
-      return using(USED, 1);
-    });
-    prepare(call);
-    var json = SimulationJson.write(requireNonNull(sent.get()));
-
-    assertThat(json.at("/calls/0").asObject().remove("authorizations")).isNotNull();
-
-    assertThat(SimulationJson.request(json)).isEqualTo(sent.get());
   }
 
   @Test

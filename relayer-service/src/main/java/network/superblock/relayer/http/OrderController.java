@@ -15,7 +15,6 @@ import network.superblock.api.order.RelayerTerms.TokenFee;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.contracts.AppContracts;
-import network.superblock.relayer.Deployments;
 import network.superblock.relayer.KeyPool;
 import network.superblock.relayer.OrderQuotes;
 import network.superblock.relayer.OrderRelay;
@@ -35,7 +34,6 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /** Serves the relayer's API. See docs/apps/orders.md. */
 @RestController
@@ -53,7 +51,6 @@ class OrderController implements DeclaresProblems {
 
   private final RelayerProperties settings;
   private final KeyPool keys;
-  private final Deployments deployments;
   private final OrderQuotes quotes;
   private final OrderRelay relay;
   private final MeterRegistry meters;
@@ -61,13 +58,11 @@ class OrderController implements DeclaresProblems {
   OrderController(
       RelayerProperties settings,
       KeyPool keys,
-      Deployments deployments,
       OrderQuotes quotes,
       OrderRelay relay,
       MeterRegistry meters) {
     this.settings = settings;
     this.keys = keys;
-    this.deployments = deployments;
     this.quotes = quotes;
     this.relay = relay;
     this.meters = meters;
@@ -84,16 +79,10 @@ class OrderController implements DeclaresProblems {
 
   @GetMapping("/api/v1/relayer")
   @Operation(summary = "The relayer's addresses, and its rate for each token")
-  Mono<RelayerTerms> terms() {
-    return Mono.fromCallable(deployments::defaultVersion)
-        .subscribeOn(Schedulers.boundedElastic())
-        .map(this::termsWith);
-  }
-
-  private RelayerTerms termsWith(AppContracts defaultVersion) {
+  RelayerTerms terms() {
     return new RelayerTerms(
         settings.feeRecipient(),
-        defaultVersion.orders(),
+        AppContracts.newest(settings.mailbox()).orders(),
         AppContracts.all(settings.mailbox()).stream().map(AppContracts::orders).toList(),
         settings.chains(),
         settings.fees().stream()

@@ -98,7 +98,7 @@ public interface XtApi {
 
   /**
    * Simulates calls for a relayer's client as {@link #prepareFor} does, and returns only their
-   * results. A queue of the previous release prepares them in full.
+   * results.
    */
   @PostExchange("/xts/prepare?resultsOnly=true&checkFunds=false")
   PreparedXt predictFor(

@@ -66,6 +66,7 @@ class OrdinaryDayIT {
   private static final List<DevKey> KEYS = Accounts.relayerKeys().subList(0, 8);
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final Address BRIDGE = BridgeContract.address(MAILBOX);
+  private static final Address ORDERS = OrdersContract.address(MAILBOX);
   private static final long LOWEST_BASE_FEE = 10_000_000;
 
   private static final Address GOLD = ChainSetup.ON_ROLLUPS.token();
@@ -230,7 +231,7 @@ class OrdinaryDayIT {
 
   private static OrderQuote quote(DevKey user, ChainId to) {
     var move = BridgeContract.send(to, GOLD, AMOUNT, user.address());
-    var order = new UnsignedOrder(A, user.address(), GOLD, AMOUNT, BRIDGE, move, null);
+    var order = new UnsignedOrder(A, user.address(), GOLD, AMOUNT, BRIDGE, move, ORDERS);
     return network.console().withBackOff(() -> relayer().quote(order));
   }
 
@@ -256,9 +257,7 @@ class OrdinaryDayIT {
             AMOUNT,
             Accounts.owner().address(),
             fee);
-    var signature =
-        Permits.order(user.signingKey(), A, OrdersContract.address(MAILBOX), permit, order)
-            .signature();
+    var signature = Permits.order(user.signingKey(), A, ORDERS, permit, order).signature();
     // The token's call ends with v, r and s.
     var call =
         Permits.approval(user.signingKey(), A, GOLD, "Gold", Permit2.ADDRESS, Long.MAX_VALUE);
@@ -269,7 +268,7 @@ class OrdinaryDayIT {
             deadline,
             call.slice(r, call.size()).concat(call.slice(r - 1, r)),
             null);
-    return new SignedOrder(A, user.address(), permit, order, signature, approval);
+    return new SignedOrder(A, user.address(), permit, order, signature, approval, ORDERS);
   }
 
   private static Problem refusalOf(Supplier<?> call) {

@@ -45,6 +45,7 @@ public final class TokenPair {
   public static final long FEE = 5;
 
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
+  static final Address ORDERS = OrdersContract.address(MAILBOX);
   private static final long GAS = 4_000_000;
   private static final long DEADLINE = Integer.MAX_VALUE;
 
@@ -176,7 +177,7 @@ public final class TokenPair {
             BigInteger.valueOf(FEE));
     ObjectNode witness = ApiJson.MAPPER.valueToTree(order);
     ObjectNode message = ApiJson.MAPPER.valueToTree(permit);
-    message.put("spender", OrdersContract.address(MAILBOX).toString());
+    message.put("spender", ORDERS.toString());
     var typedData =
         """
         {"primaryType": "PermitWitnessTransferFrom",
@@ -197,20 +198,23 @@ public final class TokenPair {
                 message.set("witness", witness.put("user", user.address().toString())));
     var approval =
         new SignedOrder.Approval(BigInteger.valueOf(SUPPLY), deadline, approval(user), null);
-    return new SignedOrder(A, user.address(), permit, order, sign(user, typedData), approval);
+    return new SignedOrder(
+        A, user.address(), permit, order, sign(user, typedData), approval, ORDERS);
   }
 
   /** Has the relayer quote a user's {@link #order}, for later orders of any user and amount. */
   XtQuote quoteOrder(DevKey user) {
     var transfer = transferTo(B, user.address(), 1);
-    var order = new UnsignedOrder(A, user.address(), on(A), BigInteger.ONE, on(A), transfer, null);
+    var order =
+        new UnsignedOrder(A, user.address(), on(A), BigInteger.ONE, on(A), transfer, ORDERS);
     return requireNonNull(network.console().relayer().quote(order).quote());
   }
 
   /** Signs an {@link #order} that carries a quote, for a user who has allowed Permit2 already. */
   SignedOrder laterOrder(DevKey user, long nonce, long amount, long atLeastOnB, XtQuote quote) {
     var it = order(user, nonce, amount, atLeastOnB);
-    return new SignedOrder(A, it.user(), it.permit(), it.order(), it.signature(), null, quote);
+    return new SignedOrder(
+        A, it.user(), it.permit(), it.order(), it.signature(), null, quote, ORDERS);
   }
 
   /** Posts an order to the relayer, and waits until both rollups have mined its xT. */

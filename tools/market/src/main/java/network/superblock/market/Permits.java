@@ -103,7 +103,7 @@ public final class Permits {
             permit.deadline(),
             witness);
     return new SignedOrder(
-        chain, user.address(), permit, order, sign(user, domain, transfer), null);
+        chain, user.address(), permit, order, sign(user, domain, transfer), null, orders);
   }
 
   /** Signs an EIP-712 message as r, s and v, unpacking v from the top bit of s (EIP-2098). */

@@ -305,7 +305,6 @@ final class Trader {
                   BigInteger.valueOf(Instant.now().plus(ORDER_LIFETIME).getEpochSecond()));
           var order = orderFor(intent, BigInteger.ZERO);
           return Permits.order(key, home.chain(), exchange.contracts().orders(), permit, order)
-              .withSpender(spender().orElse(null))
               .withQuote(quote);
         },
         books::relayed);
@@ -342,25 +341,14 @@ final class Trader {
   }
 
   private UnsignedOrder unsigned(long amount, Intent intent) {
-    var order =
-        new UnsignedOrder(
-            exchange.a().chain(),
-            key.address(),
-            input(),
-            BigInteger.valueOf(amount),
-            exchange.bridge(),
-            intent.input(),
-            null);
-    return spender().map(order::withSpender).orElse(order);
-  }
-
-  /**
-   * Returns the market's Orders unless it is the relayer's default, since a release may not know
-   * the field.
-   */
-  private Optional<Address> spender() {
-    return Optional.of(exchange.contracts().orders())
-        .filter(it -> !it.equals(relayer.orElseThrow().orders()));
+    return new UnsignedOrder(
+        exchange.a().chain(),
+        key.address(),
+        input(),
+        BigInteger.valueOf(amount),
+        exchange.bridge(),
+        intent.input(),
+        exchange.contracts().orders());
   }
 
   private OrdersContract.Order orderFor(Intent intent, BigInteger fee) {

@@ -1,7 +1,5 @@
 package network.superblock.api.order;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import network.superblock.ethereum.Address;
 
@@ -9,10 +7,9 @@ import network.superblock.ethereum.Address;
  * The relayer's terms, which an app needs before its user signs an order.
  *
  * @param address gets the fees, and so must be the {@code relayer} of an order
- * @param orders the spender of an order that names none: the oldest version of the contract {@code
- *     Orders} that was deployed when the relayer first started
- * @param spenders every version of {@code Orders} that the relayer serves where it is deployed,
- *     oldest first
+ * @param orders the newest of the {@code spenders}
+ * @param spenders every version of the contract {@code Orders} that the relayer serves where it is
+ *     deployed, oldest first
  * @param chains the chain IDs of the rollups on which the relayer pays for gas
  * @param fees the tokens in which it takes its fee, besides ether
  * @param otherTokensFree whether it relays orders in other tokens without a fee; if not, it refuses
@@ -22,7 +19,7 @@ import network.superblock.ethereum.Address;
 public record RelayerTerms(
     Address address,
     Address orders,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Address> spenders,
+    List<Address> spenders,
     List<Long> chains,
     List<TokenFee> fees,
     boolean otherTokensFree,

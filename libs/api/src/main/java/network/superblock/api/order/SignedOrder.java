@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param approval needed only while the user has not allowed Permit2 to spend the token
  * @param quote from the relayer's quote of such an order; the signature does not cover it. If the
  *     relayer uses it instead of a simulation, it responds once the xT has committed or failed
- * @param spender the version of {@code Orders} that the signed permit names; absent for the {@code
- *     orders} of the relayer's terms
+ * @param spender the version of {@code Orders} that the signed permit names
  */
 public record SignedOrder(
     ChainId chainId,
@@ -38,7 +37,7 @@ public record SignedOrder(
     Bytes signature,
     @Nullable Approval approval,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable XtQuote quote,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Address spender) {
+    Address spender) {
 
   /** Limits an order's size, because an OP rollup's L1 data fee is not bounded by the gas limit. */
   public static final int MAX_BYTES = 8 << 10;
@@ -94,13 +93,14 @@ public record SignedOrder(
     require("order.relayer", order.relayer());
     require("order.fee", order.fee());
     require("signature", signature);
+    require("spender", spender);
     if (order.data().size() + signature.size() > MAX_BYTES) {
       throw new IllegalArgumentException(
           "data and signature may have " + MAX_BYTES + " bytes together");
     }
   }
 
-  /** Creates an order for the relayer's default spender. */
+  /** Creates an order without a quote. */
   public SignedOrder(
       ChainId chainId,
       Address user,
@@ -108,19 +108,8 @@ public record SignedOrder(
       Order order,
       Bytes signature,
       @Nullable Approval approval,
-      @Nullable XtQuote quote) {
-    this(chainId, user, permit, order, signature, approval, quote, null);
-  }
-
-  /** Creates an order without a quote, for the relayer's default spender. */
-  public SignedOrder(
-      ChainId chainId,
-      Address user,
-      Permit2.Permit permit,
-      Order order,
-      Bytes signature,
-      @Nullable Approval approval) {
-    this(chainId, user, permit, order, signature, approval, null, null);
+      Address spender) {
+    this(chainId, user, permit, order, signature, approval, null, spender);
   }
 
   /** Returns the same order with the {@link OrderQuote#quote quote} of its shape, or with none. */
@@ -128,8 +117,8 @@ public record SignedOrder(
     return new SignedOrder(chainId, user, permit, order, signature, approval, other, spender);
   }
 
-  /** Returns the same order with this spender, or with none. */
-  public SignedOrder withSpender(@Nullable Address other) {
+  /** Returns the same order for this version of {@code Orders}. */
+  public SignedOrder withSpender(Address other) {
     return new SignedOrder(chainId, user, permit, order, signature, approval, quote, other);
   }
 

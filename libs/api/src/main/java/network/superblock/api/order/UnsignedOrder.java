@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     for an ordinary signature
  * @param proceedsToken the token that the app pays to the user's executor, if the fee is to come
  *     from it; the zero address stands for ether
- * @param spender the version of {@code Orders} that will run the order. If absent, it is the {@code
- *     orders} of the relayer's terms, or the newest version for an on-chain order
+ * @param spender the version of {@code Orders} that will run the order
  * @param onchain true if the user will open the order with a transaction instead of signing it
  */
 public record UnsignedOrder(
@@ -35,7 +34,7 @@ public record UnsignedOrder(
     Bytes data,
     @Nullable Long signatureGas,
     @Nullable Address proceedsToken,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Address spender,
+    Address spender,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean onchain) {
 
   private static final int MAX_DATA = SignedOrder.MAX_BYTES - 65;
@@ -48,6 +47,7 @@ public record UnsignedOrder(
     SignedOrder.require("amount", amount);
     SignedOrder.require("app", app);
     SignedOrder.require("data", data);
+    SignedOrder.require("spender", spender);
     if (data.size() > MAX_DATA) {
       throw new IllegalArgumentException("data may have " + MAX_DATA + " bytes");
     }
@@ -56,7 +56,7 @@ public record UnsignedOrder(
     }
   }
 
-  /** Creates a request for a signed order with the relayer's default spender. */
+  /** Creates a request for an order with an ordinary signature and a fee on top of its amount. */
   public UnsignedOrder(
       ChainId chainId,
       Address user,
@@ -64,21 +64,8 @@ public record UnsignedOrder(
       BigInteger amount,
       Address app,
       Bytes data,
-      @Nullable Long signatureGas,
-      @Nullable Address proceedsToken) {
-    this(chainId, user, token, amount, app, data, signatureGas, proceedsToken, null, null);
-  }
-
-  /** Creates a request for a signed order whose fee comes on top of its amount. */
-  public UnsignedOrder(
-      ChainId chainId,
-      Address user,
-      Address token,
-      BigInteger amount,
-      Address app,
-      Bytes data,
-      @Nullable Long signatureGas) {
-    this(chainId, user, token, amount, app, data, signatureGas, null, null, null);
+      Address spender) {
+    this(chainId, user, token, amount, app, data, null, null, spender, null);
   }
 
   /** Returns the same request for this version of {@code Orders}. */

@@ -182,12 +182,6 @@ public final class SimulationJson {
    * @throws IllegalArgumentException if it is malformed, or asks for too much
    */
   public static SimulateLegRequest request(JsonNode json) {
-    for (var call : json.path("calls")) {
-      // A queue of the previous release sends no authorizations.
-      if (call instanceof ObjectNode fields && !fields.has("authorizations")) {
-        fields.putArray("authorizations");
-      }
-    }
     return read(json, SimulateLegRequest.class);
   }
 
