@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -44,6 +45,10 @@ final class HttpExchanges extends AbstractReactorHttpExchangeAdapter {
   private interface Items<T> {
     void read(ResponseReader reader, Consumer<T> onItem) throws IOException;
   }
+
+  /** The POST requests that change nothing, so that they may be repeated like a GET. */
+  private static final List<String> READS =
+      List.of("/xts/prepare", "/xts/simulate", "/xts/trace", "/orders/quote");
 
   private final OkHttpClient http;
   private final UriBuilderFactory urls;
@@ -162,11 +167,18 @@ final class HttpExchanges extends AbstractReactorHttpExchangeAdapter {
     }
     values.getHeaders().toSingleValueMap().forEach(request::header);
     var method = requireNonNull(values.getHttpMethod());
-    var body = method.equals(HttpMethod.POST) ? RequestBody.EMPTY : null;
+    if (method.equals(HttpMethod.GET)) {
+      return request.build();
+    }
+    var content = new byte[0];
     if (values.getBodyValue() != null) {
       request.header(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE);
-      body = RequestBody.create(ApiJson.MAPPER.writeValueAsBytes(values.getBodyValue()));
+      content = ApiJson.MAPPER.writeValueAsBytes(values.getBodyValue());
     }
+    var body =
+        READS.stream().anyMatch(url.getPath()::endsWith)
+            ? RequestBody.create(content)
+            : HttpConnections.oneShot(content);
     return request.method(method.name(), body).build();
   }
 

@@ -22,9 +22,9 @@ final class OpenOrderFollower {
   private final Retries retries;
   private String lastState = "it was not found";
 
-  OpenOrderFollower(SuperblockClient client, Duration timeout) {
+  OpenOrderFollower(SuperblockClient client, Retries retries) {
     this.client = client;
-    this.retries = new Retries(timeout);
+    this.retries = retries;
   }
 
   /** Waits for a transaction's receipt, and returns the ID of the one order that it has opened. */

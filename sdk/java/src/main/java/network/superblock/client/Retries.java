@@ -13,22 +13,24 @@ final class Retries {
   private static final long FIRST_SPREAD_MILLIS = 1_000;
   private static final long WIDEST_SPREAD_MILLIS = 8_000;
 
-  private final long start = System.nanoTime();
+  private final RetryClock clock;
+  private final long start;
   private final Duration limit;
   private long spread = FIRST_SPREAD_MILLIS;
 
-  Retries(Duration limit) {
+  Retries(Duration limit, RetryClock clock) {
+    this.clock = clock;
+    this.start = clock.nanoTime();
     this.limit = limit;
   }
 
   /** Retries an API call with backoff while it is rejected as overloaded or rate-limited. */
-  static <T> T whileOverloaded(Supplier<T> call, Duration limit) {
-    var retries = new Retries(limit);
+  <T> T whileOverloaded(Supplier<T> call) {
     while (true) {
       try {
         return call.get();
       } catch (ApiException.Refused refusal) {
-        if (!refusal.isForLoad() || !retries.pause(refusal.retryAfter())) {
+        if (!refusal.isForLoad() || !pause(refusal.retryAfter())) {
           throw refusal;
         }
       }
@@ -36,7 +38,7 @@ final class Retries {
   }
 
   Duration elapsed() {
-    return Duration.ofNanos(System.nanoTime() - start);
+    return Duration.ofNanos(clock.nanoTime() - start);
   }
 
   Duration remaining() {
@@ -60,7 +62,7 @@ final class Retries {
       return false;
     }
     try {
-      Thread.sleep(pause);
+      clock.sleep(pause);
       return true;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

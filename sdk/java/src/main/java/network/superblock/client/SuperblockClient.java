@@ -65,6 +65,7 @@ public final class SuperblockClient {
   private final @Nullable String apiKey;
   private final Duration timeout;
   private final int maxResponseBytes;
+  private final RetryClock clock;
   private final Supplier<HttpServiceProxyFactory> proxies;
   private final Map<Class<?>, Object> apis = new ConcurrentHashMap<>();
 
@@ -75,11 +76,11 @@ public final class SuperblockClient {
    * @throws IllegalArgumentException if the URL is not http or https
    */
   public SuperblockClient(URI url) {
-    this(url, null, ApiLimits.CALL_TIMEOUT, MAX_RESPONSE_BYTES);
+    this(url, null, ApiLimits.CALL_TIMEOUT, MAX_RESPONSE_BYTES, RetryClock.SYSTEM);
   }
 
   private SuperblockClient(
-      URI url, @Nullable String apiKey, Duration timeout, int maxResponseBytes) {
+      URI url, @Nullable String apiKey, Duration timeout, int maxResponseBytes, RetryClock clock) {
     if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("(?i)https?")) {
       throw new IllegalArgumentException(
           "the address must begin with http:// or https:// and a host");
@@ -87,6 +88,7 @@ public final class SuperblockClient {
     this.url = url;
     this.apiKey = apiKey;
     this.timeout = timeout;
+    this.clock = clock;
     this.maxResponseBytes = maxResponseBytes;
     this.proxies =
         SingletonSupplier.of(() -> HttpExchanges.proxies(url, apiKey, timeout, maxResponseBytes))
@@ -95,7 +97,7 @@ public final class SuperblockClient {
 
   /** Returns a client that sends this API key with each call. */
   public SuperblockClient withApiKey(String key) {
-    return new SuperblockClient(url, key, timeout, maxResponseBytes);
+    return new SuperblockClient(url, key, timeout, maxResponseBytes, clock);
   }
 
   /**
@@ -103,12 +105,17 @@ public final class SuperblockClient {
    * never below {@link ApiLimits#STREAM_IDLE_TIMEOUT}.
    */
   public SuperblockClient withTimeout(Duration limit) {
-    return new SuperblockClient(url, apiKey, limit, maxResponseBytes);
+    return new SuperblockClient(url, apiKey, limit, maxResponseBytes, clock);
   }
 
   /** Returns a client with this maximum response size in bytes, instead of 32 MiB. */
   public SuperblockClient withMaxResponseBytes(int bytes) {
-    return new SuperblockClient(url, apiKey, timeout, bytes);
+    return new SuperblockClient(url, apiKey, timeout, bytes, clock);
+  }
+
+  /** Returns a client that pauses between retries on this clock. */
+  SuperblockClient withClock(RetryClock other) {
+    return new SuperblockClient(url, apiKey, timeout, maxResponseBytes, other);
   }
 
   /**
@@ -117,7 +124,7 @@ public final class SuperblockClient {
    * @param name as {@link #network} lists it, such as {@code sequencer-77777}
    */
   public SuperblockClient service(String name) {
-    return new SuperblockClient(below("services", name), apiKey, timeout, maxResponseBytes);
+    return new SuperblockClient(below("services", name), apiKey, timeout, maxResponseBytes, clock);
   }
 
   /** Returns this client's base URL. */
@@ -216,7 +223,7 @@ public final class SuperblockClient {
    *     timeout, or if the thread is interrupted
    */
   public <T> T withBackOff(Supplier<T> call) {
-    return Retries.whileOverloaded(call, timeout);
+    return new Retries(timeout, clock).whileOverloaded(call);
   }
 
   /**
@@ -247,7 +254,7 @@ public final class SuperblockClient {
   public XtId submit(XtRequest xt, Duration timeout) {
     var body = XtSubmission.of(xt);
     Submission.Request<XtId> request = _ -> requireNonNull(xts().submit(body).getBody()).xtId();
-    return new Submission<>(request, new Retries(timeout), this.timeout)
+    return new Submission<>(request, new Retries(timeout, clock), this.timeout)
         .post(xt.id(), /* wasPosted= */ false);
   }
 
@@ -276,7 +283,7 @@ public final class SuperblockClient {
   public SubmissionReport submitAndWait(
       XtRequest xt, StatusName goal, Duration timeout, Consumer<EventReport> onEvent) {
     var body = XtSubmission.of(xt);
-    var retries = new Retries(timeout);
+    var retries = new Retries(timeout, clock);
     // Do not wait again after a lost response, because a proxy may have cut the wait short.
     Submission.Request<SubmissionReport> request =
         isInDoubt -> xts().submit(body, !isInDoubt && outlastsWait(retries) ? goal : null);
@@ -310,7 +317,7 @@ public final class SuperblockClient {
    */
   public XtId relay(SignedOrder signed, Duration timeout) {
     requireReceiver(signed.chainId(), signed.order());
-    return submissionOf(signed, new Retries(timeout)).post(null, /* wasPosted= */ false);
+    return submissionOf(signed, new Retries(timeout, clock)).post(null, /* wasPosted= */ false);
   }
 
   /**
@@ -332,7 +339,7 @@ public final class SuperblockClient {
    * @throws XtException.TimedOut if the time runs out first
    */
   public XtReport waitForOrder(SignedOrder signed, StatusName goal, Duration timeout) {
-    var retries = new Retries(timeout);
+    var retries = new Retries(timeout, clock);
     var submission = submissionOf(signed, retries);
     for (var xt = submission.post(null, true); ; xt = submission.post(xt, true)) {
       try {
@@ -382,7 +389,7 @@ public final class SuperblockClient {
    * @throws XtException.TimedOut if the time runs out first
    */
   public OnchainOrderReport waitForOpenOrder(Hash32 orderId, StatusName goal, Duration timeout) {
-    return new OpenOrderFollower(this, timeout).until(orderId, goal);
+    return new OpenOrderFollower(this, new Retries(timeout, clock)).until(orderId, goal);
   }
 
   /**
@@ -394,7 +401,7 @@ public final class SuperblockClient {
    */
   public OnchainOrderReport waitForOpenOrder(
       Address mailbox, ChainId chain, Hash32 transaction, StatusName goal, Duration timeout) {
-    var follower = new OpenOrderFollower(this, timeout);
+    var follower = new OpenOrderFollower(this, new Retries(timeout, clock));
     return follower.until(follower.idOpenedBy(mailbox, chain, transaction), goal);
   }
 

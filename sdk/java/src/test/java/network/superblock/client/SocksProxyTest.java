@@ -41,22 +41,21 @@ class SocksProxyTest {
 
   @Test
   void aConnectionIsReusedUntilTheProxyClosesIt() throws IOException {
-    var first = pause();
+    var first = read();
     try (var connection = accept()) {
       respond(connection, first);
-      respond(connection, pause());
+      respond(connection, read());
     }
 
-    var afterClose = pause();
+    var afterClose = read();
 
     try (var connection = accept()) {
       respond(connection, afterClose);
     }
   }
 
-  /** Starts a call that the client never repeats. */
-  private CompletableFuture<AdmissionReport> pause() {
-    return CompletableFuture.supplyAsync(client.xts()::pause, Thread::startVirtualThread);
+  private CompletableFuture<AdmissionReport> read() {
+    return CompletableFuture.supplyAsync(client.xts()::admission, Thread::startVirtualThread);
   }
 
   /** Accepts a connection, and completes the handshake of RFC 1928 for a domain name. */

@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -28,12 +29,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import network.superblock.api.ApiJson;
 import network.superblock.api.Problem;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.AdmissionReport;
 import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
@@ -71,7 +75,7 @@ class SuperblockClientTest {
   private static final SignedOrder ORDER =
       ApiJson.MAPPER.readValue(
           """
-          {"chainId": 1, "user": "%1$s", "signature": "0x01",
+          {"chainId": 1, "user": "%1$s", "spender": "%1$s", "signature": "0x01",
            "permit": {"permitted": {"token": "%1$s", "amount": "1"}, "nonce": "1", "deadline": "1"},
            "order": {"app": "%1$s", "data": "0x", "receiver": "%1$s", "receiveChainId": 1,
                      "receiveToken": "%1$s", "receiveAtLeast": "0", "relayer": "%1$s", "fee": "0"}}
@@ -85,8 +89,27 @@ class SuperblockClientTest {
   private final List<String> bodies = new CopyOnWriteArrayList<>();
   private final List<String> resumedAfter = new CopyOnWriteArrayList<>();
   private final CountDownLatch hungUp = new CountDownLatch(1);
+  private final InstantPauses clock = new InstantPauses();
   private final HttpServer server;
   private final SuperblockClient client;
+
+  /** A clock that moves only by pauses, which end at once. */
+  private static final class InstantPauses implements RetryClock {
+    private final AtomicLong nanos = new AtomicLong();
+
+    @Override
+    public long nanoTime() {
+      return nanos.get();
+    }
+
+    @Override
+    public void sleep(Duration pause) throws InterruptedException {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new InterruptedException();
+      }
+      nanos.addAndGet(pause.toNanos());
+    }
+  }
 
   SuperblockClientTest() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -106,7 +129,8 @@ class SuperblockClientTest {
         });
     server.start();
     client =
-        new SuperblockClient(URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/"));
+        new SuperblockClient(URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/"))
+            .withClock(clock);
   }
 
   @AfterEach
@@ -169,12 +193,12 @@ class SuperblockClientTest {
   @Test
   void aBackOffWaitsAsAskedAndReportsTheLastRefusal() {
     responses.addAll(List.of(overloaded("1"), overloaded("3600")));
-    var start = System.nanoTime();
 
     assertThatExceptionOfType(ApiException.Refused.class)
         .isThrownBy(() -> client.withBackOff(client::network))
         .matches(refusal -> refusal.retryAfter().equals(Duration.ofHours(1)));
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(1));
+    assertThat(Duration.ofNanos(clock.nanoTime()))
+        .isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2));
   }
 
   @Test
@@ -197,7 +221,8 @@ class SuperblockClientTest {
   @ParameterizedTest
   @ValueSource(ints = {408, 429, 502})
   void aProxysOwnErrorPageIsATemporaryRefusal(int status) {
-    responses.add(whole(status, "text/html", "<h1>Not now</h1>"));
+    // OkHttp repeats a read once after a 408.
+    responses.addAll(Collections.nCopies(2, whole(status, "text/html", "<h1>Not now</h1>")));
 
     assertThatExceptionOfType(ApiException.Refused.class)
         .isThrownBy(client::network)
@@ -285,13 +310,24 @@ class SuperblockClientTest {
   }
 
   @Test
-  void aConnectionThatTheServerHasClosedPutsNoSubmissionInDoubt() {
-    responses.add(accepted(XT));
+  void aReadIsRepeatedIfTheServerClosesItsPooledConnection() {
+    var calls =
+        UnsignedXt.of(ORDER.chainId(), UnsignedCall.of(ORDER.user(), ORDER.user(), Bytes.EMPTY));
+    responses.addAll(List.of(accepted(XT), LOST, report(QUEUED), LOST, problem(409, "no", "No")));
     client.submit(SIGNED);
-    server.stop(0);
+
+    assertThat(client.xts().get(XT).status()).isEqualTo(QUEUED);
+    assertThatThrownBy(() -> client.xts().prepare(calls)).isInstanceOf(ApiException.Refused.class);
+  }
+
+  @Test
+  void aSubmissionIsInDoubtIfTheServerClosesItsPooledConnection() {
+    responses.addAll(List.of(accepted(XT), LOST, overloaded("3600")));
+    client.submit(SIGNED);
 
     assertThatThrownBy(() -> client.submit(SIGNED, Duration.ZERO))
-        .isInstanceOf(ApiException.Unreachable.class);
+        .isInstanceOf(XtException.TimedOut.class);
+    assertThat(requests).hasSize(2);
   }
 
   @ParameterizedTest
