@@ -2,8 +2,10 @@ package network.superblock.console;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Ticker;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import network.superblock.api.ApiJson;
 import network.superblock.api.order.RelayHeaders;
@@ -35,13 +37,21 @@ final class RepeatedRefusals implements WebFilter {
   private static final String QUOTE_ORDER = "/api/v1/orders/quote";
 
   /** This is far less than the time in which the rollups work off a full backlog. */
-  private static final Duration LIFETIME = Duration.ofMillis(250);
+  static final Duration LIFETIME = Duration.ofMillis(250);
 
   private static final String DETAIL =
       "The queue gives no quotes for these rollups now. Back off and retry";
 
-  private final Cache<QuoteRefusal, Boolean> recent =
-      Caffeine.newBuilder().expireAfterWrite(LIFETIME).maximumSize(1_000).build();
+  private final Cache<QuoteRefusal, Boolean> recent;
+
+  RepeatedRefusals(Optional<Ticker> clock) {
+    this.recent =
+        Caffeine.newBuilder()
+            .ticker(clock.orElse(Ticker.systemTicker()))
+            .expireAfterWrite(LIFETIME)
+            .maximumSize(1_000)
+            .build();
+  }
 
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {

@@ -1,11 +1,12 @@
 package network.superblock.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import com.github.benmanes.caffeine.cache.Ticker;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.api.order.RelayHeaders;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.QuoteRefusal;
@@ -31,6 +32,7 @@ class RepeatedRefusalsTest {
   private static final String PREPARE = "/api/v1/xts/prepare";
   private static final String QUOTE_ORDER = "/api/v1/orders/quote";
   private static final String REFUSE = "Refuse";
+  private static final AtomicLong NANOS = new AtomicLong();
 
   private static DisposableServer queue;
   private static ConfigurableApplicationContext context;
@@ -60,7 +62,8 @@ class RepeatedRefusalsTest {
                 "console.xt-queue-service", url,
                 "console.relayer-service", url,
                 "console.block-store-service", url,
-                "console.superblock-service", url));
+                "console.superblock-service", url),
+            beans -> beans.registerBean(Ticker.class, () -> NANOS::get));
     var port = context.getEnvironment().getProperty("local.server.port");
     console = new RawHttp(URI.create("http://127.0.0.1:" + port));
   }
@@ -73,25 +76,25 @@ class RepeatedRefusalsTest {
 
   @Test
   void repeatsARefusalBrieflyAndOnlyForSimilarRequests() {
-    await()
-        .untilAsserted(() -> {
-          var first = console.with(REFUSE, "addresses").post(PREPARE, callOn(1));
-          var withKey = console.with("Authorization", "Bearer key").post(PREPARE, callOn(1));
-          var elsewhere = console.post(PREPARE, callOn(2));
-          var malformed = console.post(PREPARE, "{");
-          var repeated = console.with("Origin", "https://dapp.example").post(PREPARE, callOn(1));
+    var first = console.with(REFUSE, "addresses").post(PREPARE, callOn(1));
+    var withKey = console.with("Authorization", "Bearer key").post(PREPARE, callOn(1));
+    var elsewhere = console.post(PREPARE, callOn(2));
+    var malformed = console.post(PREPARE, "{");
+    var repeated = console.with("Origin", "https://dapp.example").post(PREPARE, callOn(1));
 
-          assertThat(first.header(QuoteRefusal.HEADER)).isEmpty();
-          assertThat(withKey.status()).isEqualTo(200);
-          assertThat(elsewhere.as(UnsignedXt.class)).isEqualTo(callOn(2));
-          assertThat(malformed.text()).isEqualTo("{");
-          assertThat(repeated.status()).isEqualTo(503);
-          assertThat(repeated.text()).contains("urn:superblock:problem:overloaded");
-          assertThat(repeated.header("Retry-After")).isPresent();
-          assertThat(repeated.header("Access-Control-Allow-Origin")).isPresent();
-        });
+    assertThat(first.header(QuoteRefusal.HEADER)).isEmpty();
+    assertThat(withKey.status()).isEqualTo(200);
+    assertThat(elsewhere.as(UnsignedXt.class)).isEqualTo(callOn(2));
+    assertThat(malformed.text()).isEqualTo("{");
+    assertThat(repeated.status()).isEqualTo(503);
+    assertThat(repeated.text()).contains("urn:superblock:problem:overloaded");
+    assertThat(repeated.header("Retry-After")).isPresent();
+    assertThat(repeated.header("Access-Control-Allow-Origin")).isPresent();
 
-    await().until(() -> console.post(PREPARE, callOn(1)).status() == 200);
+    NANOS.addAndGet(RepeatedRefusals.LIFETIME.toNanos() - 1);
+    assertThat(console.post(PREPARE, callOn(1)).status()).isEqualTo(503);
+    NANOS.incrementAndGet();
+    assertThat(console.post(PREPARE, callOn(1)).status()).isEqualTo(200);
   }
 
   @Test
@@ -109,33 +112,27 @@ class RepeatedRefusalsTest {
     var forAddress = relayer.with(RelayHeaders.CALLER, "192.0.2.1");
     var forKey = relayer.with(RelayHeaders.CALLER, "key shop");
 
-    await()
-        .untilAsserted(() -> {
-          forAddress.with(REFUSE, "addresses").post(PREPARE, callOn(4));
-          forKey.with(REFUSE, "keys").post(PREPARE, callOn(5));
+    forAddress.with(REFUSE, "addresses").post(PREPARE, callOn(4));
+    forKey.with(REFUSE, "keys").post(PREPARE, callOn(5));
 
-          assertThat(forKey.post(PREPARE, callOn(4)).status()).isEqualTo(200);
-          assertThat(forAddress.post(PREPARE, callOn(5)).status()).isEqualTo(200);
-          assertThat(forAddress.post(PREPARE + "?signed=true", callOn(4)).status()).isEqualTo(200);
-          assertThat(forAddress.post(PREPARE, callOn(4)).status()).isEqualTo(503);
-          assertThat(forKey.post(PREPARE, callOn(5)).status()).isEqualTo(503);
-        });
+    assertThat(forKey.post(PREPARE, callOn(4)).status()).isEqualTo(200);
+    assertThat(forAddress.post(PREPARE, callOn(5)).status()).isEqualTo(200);
+    assertThat(forAddress.post(PREPARE + "?signed=true", callOn(4)).status()).isEqualTo(200);
+    assertThat(forAddress.post(PREPARE, callOn(4)).status()).isEqualTo(503);
+    assertThat(forKey.post(PREPARE, callOn(5)).status()).isEqualTo(503);
   }
 
   @Test
   void aRefusalAlsoCoversTheQuotesOfOrdersOnItsRollup() {
-    await()
-        .untilAsserted(() -> {
-          console.with(REFUSE, "addresses").post(PREPARE, callOn(6));
+    console.with(REFUSE, "addresses").post(PREPARE, callOn(6));
 
-          assertThat(console.post(QUOTE_ORDER, orderOn(7)).status()).isEqualTo(200);
-          assertThat(console.post(QUOTE_ORDER, orderOn(6)).status()).isEqualTo(503);
-        });
+    assertThat(console.post(QUOTE_ORDER, orderOn(7)).status()).isEqualTo(200);
+    assertThat(console.post(QUOTE_ORDER, orderOn(6)).status()).isEqualTo(503);
   }
 
   private static UnsignedOrder orderOn(long chain) {
     var any = Address.ZERO;
-    return new UnsignedOrder(new ChainId(chain), any, any, BigInteger.ONE, any, Bytes.EMPTY, null);
+    return new UnsignedOrder(new ChainId(chain), any, any, BigInteger.ONE, any, Bytes.EMPTY, any);
   }
 
   private static UnsignedXt callOn(long chain) {

@@ -27,6 +27,7 @@ import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.relayer.RelayerProperties;
+import network.superblock.service.jsonrpc.CallTrace;
 import network.superblock.service.security.Caller;
 import network.superblock.service.simulation.AccountsJson;
 import okhttp3.Interceptor;
@@ -124,6 +125,7 @@ public final class RollupNodes {
     if (client == null) {
       throw JsonRpcException.refused("the relayer does not serve rollup " + chain);
     }
+    CallTrace.record("rollup-" + chain, method);
     try {
       return client.forward(method, parameters);
     } catch (UncheckedIOException | MalformedResponseException _) {

@@ -1,12 +1,11 @@
 package network.superblock.xtqueue.admission;
 
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.jsonrpc.FairCalls;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
 
 /**
  * Spaces out new quotes during an overload. Each commit lets a burst of them in, which would
@@ -16,6 +15,7 @@ import reactor.core.publisher.Sinks;
 public final class QuotePacer {
 
   private final Duration turn;
+  private final Scheduler clock;
   private final FairCalls keys;
   private final FairCalls addresses;
 
@@ -26,10 +26,15 @@ public final class QuotePacer {
    * @param maxWaiting how many more may wait
    * @param turn how long a quote keeps its permit at most; a slower one continues without it
    */
-  public QuotePacer(int permits, int maxWaiting, Duration turn) {
+  public QuotePacer(int permits, int maxWaiting, Duration turn, Scheduler clock) {
+    this.clock = clock;
     this.turn = turn;
-    this.keys = FairCalls.withShortQueue("quote-turn", permits, maxWaiting, turn.dividedBy(5));
-    this.addresses = FairCalls.withShortQueue("quote-turn", permits, maxWaiting, turn.dividedBy(5));
+    this.keys =
+        FairCalls.withShortQueue("quote-turn", permits, maxWaiting, turn.dividedBy(5))
+            .timedBy(clock);
+    this.addresses =
+        FairCalls.withShortQueue("quote-turn", permits, maxWaiting, turn.dividedBy(5))
+            .timedBy(clock);
   }
 
   /**
@@ -40,22 +45,26 @@ public final class QuotePacer {
   public <T> Mono<T> run(CallerName caller, Mono<T> quote, Mono<T> refusal) {
     return Mono.defer(() -> {
       var granted = Sinks.<Mono<T>>one();
-      var ended = new CountDownLatch(1);
+      var ended = Sinks.<Boolean>one();
       var permit =
           queueOf(caller.isAnonymous())
               .run(
                   caller.value(),
                   () -> {
+                    var turnEnded =
+                        ended.asMono().timeout(turn, Mono.just(false), clock).toFuture();
                     var _ = granted.tryEmitValue(quote);
-                    return ended.await(turn.toNanos(), TimeUnit.NANOSECONDS);
+                    return turnEnded.get();
                   },
                   // The caller counts as busy for as long again, so it gets no reserved permit.
                   took -> took);
       var refused = permit.then(Mono.<Mono<T>>never()).onErrorReturn(refusal);
       return Mono.firstWithSignal(granted.asMono(), refused)
-          .timeout(turn.multipliedBy(2), Mono.just(refusal))
+          .timeout(turn.multipliedBy(2), Mono.just(refusal), clock)
           .flatMap(next -> next)
-          .doFinally(_ -> ended.countDown());
+          .doFinally(_ -> {
+            var _ = ended.tryEmitValue(true);
+          });
     });
   }
 

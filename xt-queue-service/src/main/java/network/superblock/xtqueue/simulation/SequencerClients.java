@@ -18,6 +18,7 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Sender;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.UntrustedText;
+import network.superblock.service.jsonrpc.CallTrace;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.simulation.QueueToken;
 import network.superblock.service.simulation.SimulationPurpose;
@@ -84,7 +85,9 @@ final class SequencerClients {
     return Mono.defer(() -> Mono.justOrEmpty(endpoints.endpointOf(chain)))
         .switchIfEmpty(fail(Kind.SEQUENCER_UNRESPONSIVE, chain, "no endpoint is registered for it"))
         .publishOn(THREADS)
-        .map(endpoint -> calls.apply(client(chain, requester, endpoint)))
+        .map(endpoint ->
+            CallTrace.callFor(
+                requester.name(), () -> calls.apply(client(chain, requester, endpoint))))
         .onErrorResume(failure ->
             switch (failure) {
               case UnavailableException _ ->

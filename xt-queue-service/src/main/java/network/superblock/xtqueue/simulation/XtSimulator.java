@@ -22,9 +22,12 @@ import network.superblock.xtqueue.admission.QuotePacer;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Predicts whether an xT would commit, and stores nothing. If a rollup cannot simulate its leg,
@@ -64,23 +67,38 @@ public final class XtSimulator {
   private final UnsafeAlone unsafeAlone;
   private final Timeouts timeouts;
   private final RecentOverload overload;
+  private final Scheduler clock;
   private final FairCalls users;
   private final QuotePacer pacer;
   private final FairCalls quotedUsers;
 
+  @Autowired
   XtSimulator(
       PlanningNodes nodes,
       RollupMailboxes mailboxes,
       Optional<Timeouts> timeouts,
       RecentOverload overload) {
+    this(nodes, mailboxes, timeouts, overload, Schedulers.parallel());
+  }
+
+  /** Creates a simulator whose queues and timeouts follow this scheduler's time. */
+  XtSimulator(
+      PlanningNodes nodes,
+      RollupMailboxes mailboxes,
+      Optional<Timeouts> timeouts,
+      RecentOverload overload,
+      Scheduler clock) {
+    this.clock = clock;
     this.overload = overload;
     this.nodes = nodes;
     this.unsafeAlone = new UnsafeAlone(mailboxes);
     this.timeouts = timeouts.orElse(Timeouts.DEFAULT);
     var target = this.timeouts.queueing().dividedBy(2);
-    this.users = FairCalls.withShortQueue("user-simulation", CONCURRENCY, WAITING, target);
-    this.pacer = new QuotePacer(CONCURRENCY_IN_OVERLOAD, WAITING, target);
-    this.quotedUsers = FairCalls.withShortQueue("user-preparation", CONCURRENCY, WAITING, target);
+    this.users =
+        FairCalls.withShortQueue("user-simulation", CONCURRENCY, WAITING, target).timedBy(clock);
+    this.pacer = new QuotePacer(CONCURRENCY_IN_OVERLOAD, WAITING, target, clock);
+    this.quotedUsers =
+        FairCalls.withShortQueue("user-preparation", CONCURRENCY, WAITING, target).timedBy(clock);
   }
 
   /**
@@ -125,7 +143,9 @@ public final class XtSimulator {
       var running = simulation.takeUntilOther(disconnected.asMono()).contextWrite(context);
       var hasBegun = new AtomicBoolean();
       var waitedTooLong =
-          Mono.delay(timeouts.queueing()).filter(_ -> !hasBegun.get()).switchIfEmpty(Mono.never());
+          Mono.delay(timeouts.queueing(), clock)
+              .filter(_ -> !hasBegun.get())
+              .switchIfEmpty(Mono.never());
       return queue
           .run(
               caller,
@@ -139,7 +159,7 @@ public final class XtSimulator {
           .doOnCancel(() -> {
             var _ = disconnected.tryEmitValue(true);
           })
-          .timeout(timeouts.of(SimulationPurpose.USER).simulation(), failure(Kind.TOO_SLOW));
+          .timeout(timeouts.of(SimulationPurpose.USER).simulation(), failure(Kind.TOO_SLOW), clock);
     });
   }
 

@@ -11,11 +11,13 @@ import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
 /** The rules of docs/policy/order.md, "Overload". No turn of these tests ends by itself. */
 class QuotePacerTest {
 
-  private final QuotePacer pacer = new QuotePacer(2, 1, Duration.ofHours(1));
+  private final QuotePacer pacer =
+      new QuotePacer(2, 1, Duration.ofSeconds(1), VirtualTimeScheduler.create());
 
   @AutoClose("dispose")
   private final Disposable.Composite endless = Disposables.composite();

@@ -1,24 +1,35 @@
 package network.superblock.xtqueue.simulation;
 
-import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.Semaphore;
 import network.superblock.api.ApiLimits;
+import network.superblock.xtqueue.simulation.SimulationException.Kind;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
+@Timeout(60)
 class XtSimulatorTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
+  /** The permits of the pacer, which has one for each core. */
+  private static final int PACED =
+      Math.clamp(
+          Runtime.getRuntime().availableProcessors(), 2, 2 * ApiLimits.SIMULATIONS_PER_CALLER);
+
+  private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+  private final Disposable.Composite quotes = Disposables.composite();
+  private final Semaphore started = new Semaphore(0);
   private boolean isOverloaded;
 
   @SuppressWarnings("NullAway") // No simulation of this test reaches a planning node.
@@ -27,76 +38,86 @@ class XtSimulatorTest {
           null,
           null,
           Optional.of(new XtSimulator.Timeouts(LIMIT, LIMIT, LIMIT)),
-          () -> isOverloaded);
+          () -> isOverloaded,
+          clock);
+
+  @AfterEach
+  void hangUp() {
+    quotes.dispose();
+  }
 
   @Test
   void aUserWhoGetsNoPermitInTimeIsToldToComeBack() {
-    var end = new CompletableFuture<Mono<String>>();
-    try {
-      for (var permit = 0; permit < ApiLimits.SIMULATIONS_PER_CALLER; permit++) {
-        simulator.forUser("user", _ -> end.join()).onErrorComplete().subscribe();
-      }
-
-      assertThatExceptionOfType(SimulationException.class)
-          .isThrownBy(() -> simulator.forUser("user", _ -> Mono.just("ran")).block(TIMEOUT))
-          .satisfies(
-              e -> assertThat(e.kind()).isEqualTo(SimulationException.Kind.BACKLOG_TOO_LONG));
-    } finally {
-      end.complete(Mono.empty());
+    for (var permit = 0; permit < ApiLimits.SIMULATIONS_PER_CALLER; permit++) {
+      startEndless("user");
     }
+    var late = quote("user");
+
+    clock.advanceTimeBy(LIMIT.minusMillis(1));
+    assertThat(late).isNotDone();
+    clock.advanceTimeBy(Duration.ofMillis(1));
+    assertFails(late, Kind.BACKLOG_TOO_LONG);
   }
 
   @Test
   void slowSimulationsKeepNobodyElseFromAQuoteInAnOverload() {
     isOverloaded = true;
-    var end = new CompletableFuture<Mono<String>>();
-    try {
-      // Each of these callers takes a permit of the pacer, if there is one for each core.
-      var cores = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 6);
-      for (var user = 0; user < cores; user++) {
-        simulator.forUser("slow " + user, _ -> end.join()).onErrorComplete().subscribe();
-      }
+    startEndless("slow 1");
+    startEndless("slow 2");
 
-      for (var caller : List.of("key shop", "another address")) {
-        assertThat(simulator.forUser(caller, _ -> Mono.just("ran")).retry().block(TIMEOUT))
-            .isEqualTo("ran");
-      }
-    } finally {
-      end.complete(Mono.empty());
-    }
+    assertThat(quote("key shop").join()).isEqualTo("ran");
+    var ofAnotherAddress = quote("another address");
+    // A turn lasts half of the limit.
+    clock.advanceTimeBy(LIMIT.dividedBy(2));
+    assertThat(ofAnotherAddress.join()).isEqualTo("ran");
   }
 
   @Test
   void anOverloadRefusesABurstOfQuotesButNoUserWhoHasOne() {
     isOverloaded = true;
-    var users = new AtomicInteger();
-    var quotes = Disposables.composite();
-    try {
-      // A waiting quote soon times out, so new callers keep arriving.
-      await()
-          .atMost(TIMEOUT)
-          .pollInterval(Duration.ofMillis(10))
-          .until(() -> {
-            var quote = simulator.forUser("user " + users.incrementAndGet(), _ -> Mono.never());
-            quotes.add(quote.onErrorComplete().subscribe());
-            return simulator.isSaturated(/* isAnonymous= */ true);
-          });
-
-      assertThat(simulator.forQuotedUser("late", _ -> Mono.just("ran")).block(TIMEOUT))
-          .isEqualTo("ran");
-    } finally {
-      quotes.dispose();
+    for (var user = 0; user <= PACED; user++) {
+      quotes.add(
+          simulator.forUser("user " + user, _ -> Mono.never()).onErrorComplete().subscribe());
     }
+    assertThat(simulator.isSaturated(/* isAnonymous= */ true)).isFalse();
+
+    clock.advanceTimeBy(LIMIT.dividedBy(10).plusMillis(1));
+
+    assertThat(simulator.isSaturated(/* isAnonymous= */ true)).isTrue();
+    assertFails(quote("late"), Kind.BACKLOG_TOO_LONG);
+    assertThat(simulator.forQuotedUser("late", _ -> Mono.just("ran")).block()).isEqualTo("ran");
   }
 
   @Test
   void aSimulationWithoutAnEndIsStopped() {
     var stopped = new CompletableFuture<Boolean>();
-    var endless = Mono.never().doOnCancel(() -> stopped.complete(true));
+    var endless = endless().doOnCancel(() -> stopped.complete(true));
+    var simulation = simulator.forUser("user", _ -> endless).toFuture();
+    started.acquireUninterruptibly();
 
-    assertThatExceptionOfType(SimulationException.class)
-        .isThrownBy(() -> simulator.forUser("user", _ -> endless).block(TIMEOUT))
-        .satisfies(e -> assertThat(e.kind()).isEqualTo(SimulationException.Kind.TOO_SLOW));
-    assertThat(stopped).succeedsWithin(TIMEOUT);
+    clock.advanceTimeBy(LIMIT.multipliedBy(ApiLimits.USER_TIME_FACTOR));
+
+    assertFails(simulation, Kind.TOO_SLOW);
+    assertThat(stopped.join()).isTrue();
+  }
+
+  private void startEndless(String caller) {
+    quotes.add(simulator.forUser(caller, _ -> endless()).onErrorComplete().subscribe());
+    started.acquireUninterruptibly();
+  }
+
+  private Mono<String> endless() {
+    return Mono.<String>never().doOnSubscribe(_ -> started.release());
+  }
+
+  private CompletableFuture<String> quote(String caller) {
+    return simulator.forUser(caller, _ -> Mono.just("ran")).toFuture();
+  }
+
+  private static void assertFails(CompletableFuture<String> simulation, Kind kind) {
+    assertThatThrownBy(simulation::join)
+        .cause()
+        .isInstanceOfSatisfying(
+            SimulationException.class, e -> assertThat(e.kind()).isEqualTo(kind));
   }
 }

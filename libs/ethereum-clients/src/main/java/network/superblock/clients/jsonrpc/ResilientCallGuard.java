@@ -17,6 +17,7 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.UnauthorizedException;
+import network.superblock.service.jsonrpc.CallTrace;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,7 @@ final class ResilientCallGuard implements CallGuard {
 
   @Override
   public <T> T call(Kind kind, String method, Attempt<T> attempt) {
+    CallTrace.record(name, method);
     return run(
         switch (kind) {
           case IDEMPOTENT ->

@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Runs blocking calls on virtual threads with bounded concurrency. Callers are served round-robin,
@@ -50,6 +52,7 @@ public final class FairCalls {
   private final int pause;
   private final QueueLimits limits;
   private final ThreadFactory threads;
+  private final Scheduler clock;
 
   /** The queued requests of each caller, with the callers in round-robin order. */
   private final SequencedMap<String, Deque<Call>> waiting = new LinkedHashMap<>();
@@ -68,17 +71,40 @@ public final class FairCalls {
    *     ends, for as long again as it ran
    */
   public FairCalls(String name, int maxConcurrent, int perCaller, Duration slow) {
-    this(name, maxConcurrent, perCaller, slow, 0, QueueLimits.LONG);
+    this(
+        threadsNamed(name),
+        maxConcurrent,
+        perCaller,
+        slow,
+        0,
+        QueueLimits.LONG,
+        Schedulers.parallel());
   }
 
   private FairCalls(
-      String name, int maxConcurrent, int perCaller, Duration slow, int pause, QueueLimits limits) {
+      ThreadFactory threads,
+      int maxConcurrent,
+      int perCaller,
+      Duration slow,
+      int pause,
+      QueueLimits limits,
+      Scheduler clock) {
     this.limits = limits;
     this.pause = pause;
     this.maxConcurrent = maxConcurrent;
     this.perCaller = perCaller;
     this.slow = slow;
-    this.threads = Thread.ofVirtual().name(name).factory();
+    this.threads = threads;
+    this.clock = clock;
+  }
+
+  private static ThreadFactory threadsNamed(String name) {
+    return Thread.ofVirtual().name(name).factory();
+  }
+
+  /** Returns a new executor with these limits, which takes its time and timers from a scheduler. */
+  public FairCalls timedBy(Scheduler other) {
+    return new FairCalls(threads, maxConcurrent, perCaller, slow, pause, limits, other);
   }
 
   /**
@@ -89,7 +115,14 @@ public final class FairCalls {
    * @param slow the duration above which a request counts as slow
    */
   public static FairCalls paced(String name, int permits, Duration slow) {
-    return new FairCalls(name, permits, 1, slow, PARTS * permits - 1, QueueLimits.LONG);
+    return new FairCalls(
+        threadsNamed(name),
+        permits,
+        1,
+        slow,
+        PARTS * permits - 1,
+        QueueLimits.LONG,
+        Schedulers.parallel());
   }
 
   /**
@@ -103,13 +136,14 @@ public final class FairCalls {
   public static FairCalls withShortQueue(
       String name, int maxConcurrent, int maxWaiting, Duration target) {
     return new FairCalls(
-        name,
+        threadsNamed(name),
         maxConcurrent,
         maxConcurrent,
         FOREVER,
         0,
         new QueueLimits(
-            maxWaiting, Math.max(WAITING_PER_CALLER, maxWaiting / 2), maxConcurrent / 2, target));
+            maxWaiting, Math.max(WAITING_PER_CALLER, maxWaiting / 2), maxConcurrent / 2, target),
+        Schedulers.parallel());
   }
 
   /**
@@ -131,8 +165,7 @@ public final class FairCalls {
     // exception that is thrown after the subscriber has cancelled.
     return Mono.<Mono<T>>create(
             sink -> {
-              var task =
-                  new Call(() -> sink.success(outcomeOf(call)), extraCooldown, System.nanoTime());
+              var task = new Call(() -> sink.success(outcomeOf(call)), extraCooldown, now());
               if (add(caller, task)) {
                 sink.onCancel(() -> drop(caller, task));
               } else {
@@ -170,7 +203,7 @@ public final class FairCalls {
   }
 
   private boolean isBehindLateCall(String caller) {
-    var limit = System.nanoTime() - limits.target().toNanos();
+    var limit = now() - limits.target().toNanos();
     return waiting.entrySet().stream()
         .filter(each -> each.getKey().equals(caller) || !running.containsKey(each.getKey()))
         .anyMatch(each -> each.getValue().element().sinceNanos() - limit < 0);
@@ -209,25 +242,34 @@ public final class FairCalls {
   }
 
   private void serve(String caller, Call call) {
-    var start = System.nanoTime();
+    var start = now();
     try {
-      call.task().run();
+      CallTrace.runFor(caller, call.task());
     } finally {
-      var took = Duration.ofNanos(System.nanoTime() - start);
-      var cooldown = took.compareTo(slow) > 0 ? took.toNanos() : 0;
-      sleep(cooldown * pause);
-      ended(caller);
-      sleep(call.extraCooldown().apply(took).toNanos());
-      sleep(cooldown * Math.ceilDiv(pause + 1, maxConcurrent));
-      endCooldown(caller);
+      var took = Duration.ofNanos(now() - start);
+      var cooldown = took.compareTo(slow) > 0 ? took : Duration.ZERO;
+      var ofCaller =
+          call.extraCooldown()
+              .apply(took)
+              .plus(cooldown.multipliedBy(Math.ceilDiv(pause + 1, maxConcurrent)));
+      after(
+          cooldown.multipliedBy(pause),
+          () -> {
+            ended(caller);
+            after(ofCaller, () -> endCooldown(caller));
+          });
     }
   }
 
-  /** Sleeps for the full duration, even if the thread wakes up spuriously. */
-  private static void sleep(long nanos) {
-    var end = System.nanoTime() + nanos;
-    for (var left = nanos; left > 0; left = end - System.nanoTime()) {
-      LockSupport.parkNanos(left);
+  private long now() {
+    return clock.now(TimeUnit.NANOSECONDS);
+  }
+
+  private void after(Duration delay, Runnable action) {
+    if (delay.isPositive()) {
+      var _ = clock.schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
+    } else {
+      action.run();
     }
   }
 

@@ -2,6 +2,7 @@ package network.superblock.service.jsonrpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -11,12 +12,15 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import reactor.test.scheduler.VirtualTimeScheduler;
 
 @Timeout(60)
 class FairCallsTest {
 
   private static final Duration NEVER = Duration.ofDays(1);
+  private static final Duration TARGET = Duration.ofMillis(100);
 
+  private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
   private final CountDownLatch release = new CountDownLatch(1);
   private final List<String> started = new CopyOnWriteArrayList<>();
 
@@ -50,6 +54,33 @@ class FairCallsTest {
   }
 
   @Test
+  void aSlowCallHoldsItsPermitTwiceAsLongAgainAndItsCallerFiveTimes() {
+    var calls = FairCalls.paced("test", 1, Duration.ZERO).timedBy(clock);
+    release.countDown();
+    var slow =
+        calls.run(
+            "slow",
+            () -> {
+              clock.advanceTimeBy(Duration.ofSeconds(10));
+              return "done";
+            });
+    slow.block();
+    await().until(() -> clock.getScheduledTaskCount() == 1);
+    var again = call(calls, "slow");
+    var other = call(calls, "other");
+
+    clock.advanceTimeBy(Duration.ofSeconds(19));
+    assertThat(started).isEmpty();
+    clock.advanceTimeBy(Duration.ofSeconds(1));
+    other.join();
+
+    clock.advanceTimeBy(Duration.ofSeconds(29));
+    assertThat(again).isNotDone();
+    clock.advanceTimeBy(Duration.ofSeconds(1));
+    assertThat(again.join()).isEqualTo("slow");
+  }
+
+  @Test
   void aHogFillsNeitherTheWholeWindowNorTheWholeQueue() {
     var calls = new FairCalls("test", 3, 2, NEVER);
     for (var i = 0; i < 2 + 256; i++) {
@@ -73,12 +104,14 @@ class FairCallsTest {
 
   @Test
   void aFewSlowCallersNeitherHoldAllCapacityOfAShortLineNorShutIt() {
-    var calls = FairCalls.withShortQueue("test", 12, 64, Duration.ZERO);
+    var calls = FairCalls.withShortQueue("test", 12, 64, TARGET).timedBy(clock);
     for (var hog = 0; hog < 4; hog++) {
       for (var i = 0; i < 12; i++) {
         var _ = call(calls, "hog " + hog);
       }
     }
+
+    clock.advanceTimeBy(TARGET.plusNanos(1));
 
     assertThat(call(calls, "hog 0")).isCompletedExceptionally();
     assertThat(calls.run("honest", () -> "answer").block()).isEqualTo("answer");
@@ -86,9 +119,12 @@ class FairCallsTest {
 
   @Test
   void aShortLineRefusesAtOnceWhileEvenAFirstCallWaitsTooLong() {
-    var calls = FairCalls.withShortQueue("test", 1, 64, Duration.ZERO);
+    var calls = FairCalls.withShortQueue("test", 1, 64, TARGET).timedBy(clock);
     var _ = call(calls, "running");
     var late = call(calls, "late");
+    clock.advanceTimeBy(TARGET);
+    assertThat(calls.isSaturated()).isFalse();
+    clock.advanceTimeBy(Duration.ofNanos(1));
 
     assertThat(call(calls, "new")).isCompletedExceptionally();
     late.cancel(true);
