@@ -1,16 +1,22 @@
-// Checks what store.mjs left behind, lets the waiting work finish, adds version 2, and takes the old funds home.
+// Checks what store.mjs left behind, lets the waiting work finish, adds version 2 if it is missing, and takes the
+// old funds home.
 import assert from 'node:assert/strict';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { deserialize } from 'node:v8';
-import { reserveAbi } from '@superblock/sdk';
+import { getAddresses, reserveAbi } from '@superblock/sdk';
 import { erc20Abi, maxUint256 } from 'viem';
 import * as users from './users.mjs';
-import { joinUnderTraffic, newBridge, newWrapperOf, useVersion2 } from './version2.mjs';
+import { joinUnderTraffic, newWrapperOf, useVersion2 } from './version2.mjs';
 
 const { A, B, amount, asCall, balanceOf, bridge, eventually, get, gold, includeOrder, includeXt, mined, step } = users;
-const { funder, holder, orderer, signer, sponsored, trader } = users;
+const { funder, holder, opener, orderer, signer, sponsored, trader, version } = users;
 const stored = deserialize(readFileSync('stored.bin'));
-const { wrapper, reserve } = stored;
+const { wrapper, reserve, lockedAtGenesis } = stored;
+for (const [key, value] of stored.items) users.storedItems.set(key, value);
+// The changelog's upgrade step for orders that name no spender.
+for (const signed of [stored.finishedOrder.signed, stored.waitingOrder.signed, stored.unsentOrder]) {
+  signed.spender ??= getAddresses({ ...users.network, version }).orders;
+}
 const wrappersOf = (user) => balanceOf(user.b, wrapper, user.address);
 const goldOf = (user) => balanceOf(user.a, gold.address, user.address);
 
@@ -25,13 +31,17 @@ function assertKeeps(now, before, path) {
 async function recordAt(path) {
   const record = await get(path);
   const callsAVersion = ({ contracts: it, calls }) => calls.some(({ to }) => to === it.orders || to === it.bridge);
-  if (!path.endsWith('/calls') || stored.records.get(path).some(callsAVersion)) return record;
+  if (version > 1 || !path.endsWith('/calls') || stored.records.get(path).some(callsAVersion)) return record;
   return record.map(({ contracts, ...leg }) => ({ ...leg, contracts: { ...contracts, ...contracts.versions[0] } }));
 }
 
 step('Every record is still there.');
 assert.equal(bridge.address, stored.bridge, "the SDK's bridge");
 for (const [path, before] of stored.records) assertKeeps(await recordAt(path), before, path);
+if (version > 1) {
+  const pending = orderer.a.getPendingOrders().map(({ signature }) => signature);
+  assert.deepEqual(pending, [stored.waitingOrder.signed.signature], "the orders in the SDK's storage");
+}
 assert.equal((await orderer.a.sendOrder({ signed: stored.finishedOrder.signed })).xtId, stored.finishedOrder.xtId);
 
 step('The unpublished superblock reaches L1 as it was built.');
@@ -64,16 +74,17 @@ const moved = new Map([
   [orderer, 1 + 2],
   [sponsored, 1 + (next.status === 'success' ? 2 : 0) + 4],
 ]);
+if (version > 1) moved.set(opener, 1);
 async function assertMoved(inReserve) {
   for (const [user, whole] of moved) await eventually(async () => assert.equal(await wrappersOf(user), amount(whole)));
   const locked = [...moved.values()].reduce((sum, whole) => sum + whole, inReserve);
-  assert.equal(await balanceOf(holder.a, gold.address, bridge.address), amount(locked));
+  assert.equal(await balanceOf(holder.a, gold.address, bridge.address), lockedAtGenesis + amount(locked));
 }
 await assertMoved(20);
 
-moved.set(trader, await joinUnderTraffic());
+if (version === 1) moved.set(trader, await joinUnderTraffic());
 
-step(`The trader has sent ${moved.get(trader)} orders. Version 2 works, and so do the old orders and the reserve.`);
+step('Version 2 works, and so do the old orders and the reserve.');
 async function exchangeAtReserve() {
   const before = await balanceOf(trader.b, gold.address, trader.address);
   const route = await trader.a.buildRoute({
@@ -84,18 +95,24 @@ async function exchangeAtReserve() {
   await includeOrder(trader.a, { ...route.order(), maxFee: amount(1) });
   assert.equal(await balanceOf(trader.b, gold.address, trader.address), before + amount(5));
 }
-await Promise.all([useVersion2(), exchangeAtReserve(), includeOrder(orderer.a, { signed: stored.unsentOrder })]);
+await Promise.all([
+  version === 1 && useVersion2(),
+  exchangeAtReserve(),
+  includeOrder(orderer.a, { signed: stored.unsentOrder }),
+]);
 assert.equal((await includeOrder(orderer.a, { signed: stored.finishedOrder.signed })).xtId, stored.finishedOrder.xtId);
 moved.set(orderer, 1 + 2 + 4);
 await assertMoved(20 + 5);
 
-step('A wrapper migrates.');
-const goldBefore = await goldOf(signer);
-await signer.b.migrateWrapper({ token: wrapper });
-assert.equal(await balanceOf(signer.b, await newWrapperOf(gold.address), signer.address), amount(moved.get(signer)));
-assert.equal(await wrappersOf(signer), 0n);
-assert.equal(await goldOf(signer), goldBefore);
-moved.delete(signer);
+if (version === 1) {
+  step('A wrapper migrates.');
+  const goldBefore = await goldOf(signer);
+  await signer.b.migrateWrapper({ token: wrapper });
+  assert.equal(await balanceOf(signer.b, await newWrapperOf(gold.address), signer.address), amount(moved.get(signer)));
+  assert.equal(await wrappersOf(signer), 0n);
+  assert.equal(await goldOf(signer), goldBefore);
+  moved.delete(signer);
+}
 
 step('The reserve is withdrawn, and the other wrappers go home.');
 const withdraw = { address: reserve, abi: reserveAbi, functionName: 'withdraw' };
@@ -106,9 +123,9 @@ await mined(
 );
 assert.equal(await balanceOf(funder.b, gold.address, funder.address), localBefore + amount(25));
 moved.set(funder, 2 + 20 + 5);
-/** Returns a transfer or a route that takes wrappers home. The SDK must find the bridge that has minted them. */
+/** Returns a transfer or a route that takes wrappers home. A route must find the bridge that has minted them. */
 async function wayHome(user, amount) {
-  const transfer = { ...newBridge, functionName: 'send', args: [BigInt(A), wrapper, amount, user.address] };
+  const transfer = { ...bridge, functionName: 'send', args: [BigInt(A), wrapper, amount, user.address] };
   if (user !== orderer) return asCall(transfer);
   const calls = () => [asCall({ ...gold, functionName: 'transfer', args: [user.address, amount] })];
   return (await user.b.buildRoute({ chainId: A, spend: { token: wrapper, amount }, calls })).call();
@@ -121,8 +138,8 @@ const [firstOfHolder] = await Promise.all(
     return xtId;
   }),
 );
-assert.equal(await holder.b.readContract({ address: wrapper, abi: erc20Abi, functionName: 'totalSupply' }), 0n);
-assert.equal(await balanceOf(holder.a, gold.address, bridge.address), 0n);
+assert.equal(await holder.b.readContract({ address: wrapper, abi: erc20Abi, functionName: 'totalSupply' }), lockedAtGenesis);
+assert.equal(await balanceOf(holder.a, gold.address, bridge.address), lockedAtGenesis);
 
 step('The position is withdrawn.');
 const route = await holder.a.buildRoute({ chainId: B, returnHome: B, returnToken: gold.address, calls: () => [] });
@@ -130,6 +147,11 @@ assert.equal(route.account, stored.account);
 const last = await includeXt(holder.a, route.call(amount(20)));
 const ofB = await holder.a.readContract({ ...bridge, functionName: 'wrapperOf', args: [BigInt(B), gold.address] });
 assert.equal(await balanceOf(holder.a, ofB, holder.address), amount(20));
+
+if (stored.openOrder) {
+  step('The order that was open is refunded.');
+  await assert.rejects(opener.a.waitForOpenOrder(stored.openOrder), { name: 'OrderRefundedError' });
+}
 
 await holder.a.waitForXt({ xtId: last, until: 'FINALIZED' });
 writeFileSync('reopened.json', JSON.stringify({ firstOfHolder }));

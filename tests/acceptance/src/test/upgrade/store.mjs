@@ -8,7 +8,7 @@ import { maxUint256 } from 'viem';
 import * as users from './users.mjs';
 
 const { A, B, amount, asCall, balanceOf, bridge, eventually, get, gold, includeXt, mined, move, order, step } = users;
-const { funder, holder, orderer, signer, sponsored } = users;
+const { funder, holder, opener, orderer, signer, sponsored, version } = users;
 
 step('The holder locks tokens, and the funder opens a reserve.');
 await Promise.all(
@@ -16,6 +16,8 @@ await Promise.all(
     mined(a, a.writeContract({ ...gold, functionName: 'approve', args: [bridge.address, maxUint256] })),
   ),
 );
+// A devnet's own reserves may hold wrappers from its genesis on.
+const lockedAtGenesis = await balanceOf(holder.a, gold.address, bridge.address);
 await includeXt(holder.a, asCall(move(holder, 10)));
 const wrapper = await holder.b.readContract({ ...bridge, functionName: 'wrapperOf', args: [BigInt(A), gold.address] });
 const terms = [wrapper, gold.address, 0n, funder.address];
@@ -39,6 +41,9 @@ const [, finishedOrder, { transactionHash: finishedTx }] = await Promise.all([
 await orderer.a.waitForOrder({ ...finishedOrder, until: 'INCLUDED' });
 assert.equal(await balanceOf(holder.b, gold.address, route.account), amount(20));
 
+const filledOrder = version > 1 && await users.open(opener, 1);
+if (filledOrder) await opener.a.waitForOpenOrder(filledOrder);
+
 step('An xT aborts, and the others become final.');
 spawnSync(`${process.env.SUPERBLOCK}/superblock`, ['demo', 'bridge-no-funds']);
 const ended = await eventually(async () => {
@@ -54,6 +59,7 @@ const paths = [
   ...final.flatMap(({ blocks }) => blocks.map(({ hash }) => `blocks/${hash}`)),
   `relayer/transactions/${finishedTx}`,
   `chains/${B}/commitments/${commitments[0].hash}`,
+  ...(filledOrder ? [`orders/${filledOrder.orderId}`] : []),
 ];
 const records = new Map(await Promise.all(paths.map(async (path) => [path, await get(path)])));
 
@@ -68,6 +74,12 @@ const signXt = async (user) => user.a.signXt({ prepared: await user.a.prepareXt(
 const [firstXt, secondXt] = await Promise.all([signXt(signer), signXt(funder)]);
 const signedOrder = await orderer.a.signOrder(order(orderer, 2));
 const unsentOrder = await orderer.a.signOrder({ ...order(orderer, 4), deadline: Math.floor(Date.now() / 1000) + 3600 });
+// No xT can meet this order's minimum, so it is still open at the upgrade.
+const unreachable = { chainId: B, token: wrapper, atLeast: amount(1000) };
+const openOrder = version > 1 && await users.open(opener, 2, {
+  receive: unreachable,
+  deadline: Math.floor(Date.now() / 1000) + 75,
+});
 const nonce = await sponsored.wallet.getTransactionCount(sponsored);
 const sendTx = (whole, nonce) => sponsored.wallet.writeContract({ ...move(sponsored, whole), nonce, gas: 1_000_000n });
 const failpoint = 'failpoints/slot.decided.Decided';
@@ -100,6 +112,9 @@ writeFileSync(
     heldTx,
     missingNonce: nonce + 1,
     bridge: bridge.address,
+    lockedAtGenesis,
+    openOrder,
+    items: users.storedItems,
     wrapper,
     reserve,
     account: route.account,

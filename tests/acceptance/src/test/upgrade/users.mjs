@@ -8,9 +8,18 @@ import { privateKeyToAccount } from 'viem/accounts';
 const LIMIT_MS = 180_000;
 
 export const [A, B] = [77777, 88888];
-export const network = { ...devnet, url: process.env.SUPERBLOCK_URL };
+/** The SDK's storage. Its keys name the network's URL, which this test changes with the upgrade. */
+export const storedItems = new Map();
+const itemOf = (key) => key.replace(process.env.SUPERBLOCK_URL, '');
+const storage = {
+  getItem: (key) => storedItems.get(itemOf(key)) ?? null,
+  setItem: (key, value) => storedItems.set(itemOf(key), value),
+};
+export const network = { ...devnet, url: process.env.SUPERBLOCK_URL, storage };
+/** The version of the contracts that the released network has. */
+export const version = Number(process.env.VERSION);
 /** The released bridge. The users' clients pin no version. */
-export const bridge = { address: getAddresses({ ...network, version: 1 }).bridge, abi: bridgeAbi };
+export const bridge = { address: getAddresses({ ...network, version }).bridge, abi: bridgeAbi };
 export const gold = { address: devnetGold, abi: erc20Abi };
 export const amount = (whole) => parseEther(`${whole}`);
 
@@ -44,6 +53,8 @@ export const sponsored = user(5);
 export const trader = user(6);
 /** Has used no contract of the release. */
 export const newcomer = user(7);
+/** Opens on-chain orders, which need version 2. */
+export const opener = user(8);
 
 /** Returns the call that bridges whole tokens of GOLD from A to a user's own address on B. */
 export function move(user, whole) {
@@ -66,6 +77,13 @@ export async function includeXt(client, call) {
 
 export async function includeOrder(client, parameters) {
   return client.waitForOrder({ ...(await client.sendOrder(parameters)), until: 'INCLUDED' });
+}
+
+/** Opens an on-chain order for whole tokens of GOLD, and returns what `waitForOpenOrder` needs. */
+export async function open(user, whole, more) {
+  const { calls, orderId } = await user.a.buildOpenOrder({ ...order(user, whole), ...more });
+  for (const call of calls) await mined(user.a, user.a.sendTransaction(call));
+  return { orderId };
 }
 
 export async function mined(client, sent) {

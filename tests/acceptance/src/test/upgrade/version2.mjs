@@ -8,7 +8,7 @@ import * as users from './users.mjs';
 
 const { A, B, amount, balanceOf, bridge, gold, includeOrder, mined, newcomer, order, step, trader } = users;
 
-export const newBridge = { address: getAddresses(users.network).bridge, abi: bridgeAbi };
+const newBridge = { address: getAddresses(users.network).bridge, abi: bridgeAbi };
 
 export const newWrapperOf = (token) =>
   newcomer.b.readContract({ ...newBridge, functionName: 'wrapperOf', args: [BigInt(A), token] });
@@ -39,7 +39,9 @@ async function bridgeOfNewRoute() {
 /** Asks the relayer for a quote without the SDK, which would refuse the order itself. */
 async function relayersRefusalOf({ address: app, spend: { token, amount }, ...call }) {
   const data = encodeFunctionData(call);
-  const unsigned = { chainId: A, user: newcomer.address, token, amount: `${amount}`, app, data, onchain: true };
+  const spender = getAddresses(users.network).orders;
+  const user = newcomer.address;
+  const unsigned = { chainId: A, user, spender, token, amount: `${amount}`, app, data, onchain: true };
   const response = await fetch(`${users.network.url}/api/v1/orders/quote`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },

@@ -31,7 +31,7 @@ class ReleasedContractsTest {
     }
 
     assertThat(pinned)
-        .containsKeys("Mailbox", "CallRouter", "Orders", "TokenBridge")
+        .containsKeys("Mailbox", "CallRouter", "Orders", "TokenBridge", "OrdersV2", "TokenBridgeV2")
         .allSatisfy((contract, hash) ->
             assertThat(Keccak256.hash(initCodeOf(contract))).as(contract).hasToString(hash));
   }
@@ -58,6 +58,17 @@ class ReleasedContractsTest {
                 "orders", AppContracts.all(mailbox).getFirst().orders(),
                 "bridge", AppContracts.all(mailbox).getFirst().bridge()))
         .isEqualTo(pinned);
+  }
+
+  @Test
+  void version2KeepsItsAddresses() {
+    var version = AppContracts.all(MailboxContract.address(owner)).get(1);
+    var pinned = VERSIONS.at("/2/devnet/addresses");
+
+    assertThat(version.orders())
+        .isEqualTo(Address.fromHex(pinned.required("orders").stringValue()));
+    assertThat(version.bridge())
+        .isEqualTo(Address.fromHex(pinned.required("bridge").stringValue()));
   }
 
   @Test

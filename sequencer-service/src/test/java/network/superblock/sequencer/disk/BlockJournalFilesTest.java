@@ -61,6 +61,17 @@ class BlockJournalFilesTest {
         .allSatisfy(it -> assertThat(next.read(it.header().ref())).isEmpty());
   }
 
+  /** A release has written this file. Never write it anew. */
+  @Test
+  void aJournalOfFormat11Opens() throws IOException {
+    var block = payload(7, Bytes.fromHex("0201"));
+    Files.createDirectory(folder.resolve("journal"));
+    Files.copy(Path.of("src/test/released/journal/7"), folder.resolve("journal/7"));
+
+    assertThat(open().entries()).containsExactly(write(block).entry());
+    assertThat(open().read(block.header().ref())).contains(block);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {0, 70, 1_000, 100_000})
   void aDamagedBlockIsNotReturned(int position) throws IOException {

@@ -173,7 +173,7 @@ class BankIT {
         network -> {
           var upgrades = new ArrayList<>(network.operations());
           Collections.shuffle(upgrades, new Random(seed));
-          try (var run = new BankRun(network, network.deployReleasedContracts(), seed)) {
+          try (var run = new BankRun(network, seed)) {
             run.open();
             upgrades.forEach(
                 it -> run.survive(new BankFault(BankFault.Moment.COMMIT, List.of(it))));

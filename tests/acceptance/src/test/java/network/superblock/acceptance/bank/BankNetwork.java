@@ -34,9 +34,6 @@ import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.bank.BankFault.Injection;
 import network.superblock.acceptance.bank.BankFault.Signal;
 import network.superblock.client.ApiException;
-import network.superblock.contracts.AppContracts;
-import network.superblock.contracts.SharedContract;
-import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.ConductedRollup;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
@@ -374,21 +371,6 @@ final class BankNetwork extends TestDevnet {
   public MarketNetwork forMarket() {
     return new MarketNetwork(
         console().url(), ChainSetup.ON_ROLLUPS.mailbox(), Accounts.user(0).signingKey(), clients);
-  }
-
-  /** Deploys and returns the version of the contracts that the last release serves. */
-  AppContracts deployReleasedContracts() {
-    var mailbox = ChainSetup.ON_ROLLUPS.mailbox();
-    for (var urls : clients.values()) {
-      var node = new NodeClient(urls.getFirst());
-      for (var contract : SharedContract.ofVersion1(mailbox)) {
-        var _ =
-            Accounts.user(0)
-                .transact(
-                    node, Optional.of(contract.deployer()), contract.deployment(), contract.gas());
-      }
-    }
-    return AppContracts.all(mailbox).getFirst();
   }
 
   /** Checks the processes that {@code doctor} does not see. */

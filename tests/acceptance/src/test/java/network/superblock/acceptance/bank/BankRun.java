@@ -18,7 +18,6 @@ import network.superblock.acceptance.Await;
 import network.superblock.api.xt.XtReport;
 import network.superblock.cli.command.Exit;
 import network.superblock.client.ApiException;
-import network.superblock.contracts.AppContracts;
 import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.market.ArrivalRate;
@@ -88,7 +87,6 @@ final class BankRun implements AutoCloseable {
 
   private final BankNetwork network;
   private final BankOperator operator;
-  private final List<TraderRole> onchain;
   private final Market market;
   private final Depositor depositor;
   private final HeightWatch onA;
@@ -99,13 +97,9 @@ final class BankRun implements AutoCloseable {
   private int faults;
 
   BankRun(BankNetwork network, long seed) {
-    this(network, network.forMarket().newestContracts(), seed);
-  }
-
-  BankRun(BankNetwork network, AppContracts contracts, long seed) {
     this.network = network;
     this.operator = new BankOperator(network);
-    this.onchain = contracts.hasOnchainOrders() ? ONCHAIN : List.of();
+    var contracts = network.forMarket().newestContracts();
     this.market = Market.open(network.forMarket(), contracts, withOnchainOrders(RUSH), seed);
     this.depositor = new Depositor(network.opChains());
     this.onA = new HeightWatch(network.clientsOf(A));
@@ -118,9 +112,9 @@ final class BankRun implements AutoCloseable {
     });
   }
 
-  private Crowd withOnchainOrders(Crowd crowd) {
+  private static Crowd withOnchainOrders(Crowd crowd) {
     var all = crowd;
-    for (var role : onchain) {
+    for (var role : ONCHAIN) {
       all = all.with(role, 1);
     }
     return all;
@@ -294,7 +288,7 @@ final class BankRun implements AutoCloseable {
 
   private void checkFinalBooks() {
     depositor.close();
-    onchain.forEach(role -> eventually(() -> assertFilledAndRefunded(role)));
+    ONCHAIN.forEach(role -> eventually(() -> assertFilledAndRefunded(role)));
     market.stop(TO_HEAL);
     var books = market.awaitBalancedBooks(TO_HEAL);
     requireNoBrokenXt();

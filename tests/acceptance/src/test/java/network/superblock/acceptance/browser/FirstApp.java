@@ -196,17 +196,6 @@ public final class FirstApp implements AutoCloseable {
     assertThat(browser.complaints()).isEmpty();
   }
 
-  /** Asks the last release's page for more than the reserve has that its app has deployed. */
-  public void assertRefusesMoreThanItsOwnReserveHas(Browser browser) {
-    browser.visit(page.http());
-    browser.awaitParts("#quote", "You get");
-    type(browser, "GOLD", "60");
-    browser.awaitText(
-        "#quote",
-        "A reserve has only 55.01 of liquidity, but this swap needs 59.97. Try a smaller amount.");
-    assertThat(browser.count("form button:disabled")).isOne();
-  }
-
   /** Buys GOLD with one sponsored transaction, and finds its xT by the transaction's hash. */
   public void assertTheSponsoredPageSwapsIn(Browser browser) throws Exception {
     assertThat(folder.resolve("sponsored/main.tsx")).content().doesNotContain("@superblock", "../");

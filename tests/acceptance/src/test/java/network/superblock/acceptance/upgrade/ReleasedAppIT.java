@@ -42,7 +42,6 @@ class ReleasedAppIT {
     try (var browser = Browser.start();
         var app = FirstApp.startFrom(Release.checkout(), network, "released")) {
       app.assertSwapsAndRefusesIn(browser);
-      app.assertRefusesMoreThanItsOwnReserveHas(browser);
     }
   }
 

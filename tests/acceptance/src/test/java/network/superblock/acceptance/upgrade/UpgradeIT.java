@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** This build opens what the last release stored. See tests/README.md, "The upgrade tests". */
+/** This build opens what the releases stored. See tests/README.md, "The upgrade tests". */
 @WholeNetwork
 @Tag(WholeNetwork.UNTIMED)
 class UpgradeIT {
@@ -47,11 +47,22 @@ class UpgradeIT {
 
   @Test
   @Timeout(1800)
-  void thisBuildContinuesAReleasedNetwork() throws Exception {
+  void thisBuildContinuesANetworkOfTheLastRelease() throws Exception {
+    assertContinues(Release.checkout(), 2);
+  }
+
+  @Test
+  @Tag("nightly")
+  @Timeout(1800)
+  void thisBuildContinuesANetworkOfFormat1AndAddsVersion2() throws Exception {
+    assertContinues(Release.checkout(Release.FORMAT_1), 1);
+  }
+
+  /** Has a release store one of everything with its version of the contracts, and reopens that. */
+  private void assertContinues(Path release, int version) throws Exception {
     Assumptions.assumeTrue(
         OpPrograms.ofThisProcess().areInstalled() && Geth.isInstalled(),
         "see CONTRIBUTING.md for geth and the OP Stack");
-    var release = Release.checkout();
     var data = folder.resolve("network");
     var failpoints = Files.createDirectory(folder.resolve("failpoints"));
     var scripts = new SdkScripts(Path.of("src/test/upgrade"), folder);
@@ -62,7 +73,7 @@ class UpgradeIT {
       scripts.run(
           release,
           "source network/env; SUPERBLOCK_URL=$URL node store.mjs",
-          Map.of("URL", network.awaitUrl()));
+          Map.of("URL", network.awaitUrl(), "VERSION", version));
     }
 
     try (var network =
@@ -71,6 +82,7 @@ class UpgradeIT {
           ROOT,
           "node reopen.mjs",
           Map.of(
+              "VERSION", version,
               "SUPERBLOCK_URL", network.console().url(),
               "SUPERBLOCK_L1", network.devnet().endpoints().l1(),
               "ADMIN_A", adminOptions(network, Rollup.number(0)),
@@ -90,11 +102,13 @@ class UpgradeIT {
   @Test
   @Tag("nightly")
   @Timeout(900)
-  void aReleasedDevnetGainsItsReservesOnce() throws Exception {
+  void aDevnetOfFormat1GainsItsReservesOnce() throws Exception {
     var data = folder.resolve("network");
     var failpoints = Files.createDirectory(folder.resolve("failpoints"));
     var log = folder.resolve("old.log");
-    try (var old = new ReleasedDevnet(Release.checkout(), data, "anvil,anvil", failpoints, log)) {
+    try (var old =
+        new ReleasedDevnet(
+            Release.checkout(Release.FORMAT_1), data, "anvil,anvil", failpoints, log)) {
       var _ = old.awaitUrl();
     }
 
