@@ -41,7 +41,7 @@ rollups: {} # -- By chain id: `mailbox` with `runClients` or `engine`, or `seque
 
 # The clients of the rollups with runClients. `defaults` says on which nodes they run.
 geth:
-  image: ethereum/client-go:v1.17.10 # -- A change restarts every geth
+  image: ethereum/client-go:v1.17.12 # -- A change restarts every geth
   storage: 100Gi # -- The volume of each geth. It outlives the release, and an upgrade cannot change it
   storageClass: "" # -- Empty: the cluster's default
   cacheMiB: 512 # -- geth's `--cache`; keep it below a third of the memory limit

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.4;
+pragma solidity >=0.8.4;
 
 /// @title Moves existing ERC-20 tokens and ether between rollups, optionally with a list of calls.
 /// @notice A token is locked on its *home* rollup, and a *wrapper* represents it on another. A wrapper can only be sent

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.4;
+pragma solidity >=0.8.4;
 
 /// @title Ordinary calls between the contracts of different rollups.
 /// @notice A proxy is a local address that stands for one account of another rollup. A call of the proxy runs on that

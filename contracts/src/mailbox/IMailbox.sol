@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.4;
+pragma solidity >=0.8.4;
 
 // Outside a cross-chain transaction the mailbox reverts with this `Error(string)`, which every wallet can show.
 // The relayer recognizes a cross-rollup call by this exact text.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.4;
+pragma solidity >=0.8.4;
 
 /// @title Calls an app for a user in an xT that a relayer builds and pays for.
 /// @notice A user authorizes an order by signing a Permit2 permit, or by opening it with an ordinary transaction. The

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.13;
+pragma solidity >=0.8.13;
 
 /// @dev The test kit declares its own cheatcodes, so it works with any version of forge-std, or with none.
 interface Cheatcodes {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.13;
+pragma solidity >=0.8.13;
 
 import {ICallRouter} from "../contracts/ICallRouter.sol";
 import {ITokenBridge} from "../contracts/ITokenBridge.sol";

@@ -4,6 +4,7 @@ import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { basename } from 'node:path';
 import openapiTypes, { astToString } from 'openapi-typescript';
 import solc from 'solc';
+// TypeScript 7 compiles the package. openapi-typescript needs the compiler API, which only version 6 has.
 import ts from 'typescript';
 import { encodeDeployData, getCreate2Address, getCreateAddress, keccak256, toHex, zeroHash } from 'viem';
 import { privateKeyToAddress } from 'viem/accounts';
@@ -39,7 +40,7 @@ const devnetOrders = created(ordersV2, devnetRouter, devnetAdapter, devnetOrders
 const devnetBridge = getCreate2Address({ from: devnetOrders, salt: zeroHash, bytecodeHash: bridgeV2CodeHash });
 
 writeFileSync('forge/Devnet.sol', `// SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.13;
+pragma solidity >=0.8.13;
 
 // scripts/generate.mjs writes this file.
 address constant DEVNET_ROUTER = ${devnetRouter};

@@ -64,12 +64,13 @@ test("its types follow the app's ABI and the API's document", () => {
   run(resolve('node_modules/.bin/tsc'), '--noEmit', '--strict', '--skipLibCheck', '--module', 'nodenext', 'app.ts');
 });
 
-test('its interfaces compile with solc 0.8.4', () => {
+test('its interfaces compile with solc 0.8.4, and exclude no newer compiler', () => {
   assert.match(solc.version(), /^0\.8\.4\+/);
   const files = readdirSync(join(folder, 'node_modules/@superblock/sdk/contracts'));
   assert.deepEqual(files, ['ICallRouter.sol', 'IMailbox.sol', 'IOrders.sol', 'ITokenBridge.sol', 'ITokenBridgeV2.sol']);
   const find = createRequire(join(folder, 'app.js')).resolve;
   const source = (file) => ({ content: readFileSync(find(`@superblock/sdk/contracts/${file}`), 'utf8') });
+  for (const file of files) assert.match(source(file).content, /^pragma solidity >=0\.8\.4;$/m, file);
   const input = {
     language: 'Solidity',
     sources: Object.fromEntries(files.map((file) => [file, source(file)])),

@@ -73,14 +73,14 @@ export async function newEip7702Account() {
   return { address, send };
 }
 
-/** A SimpleAccount behind EntryPoint 0.7. Its first operation deploys it, and it repays the bundler's gas. */
+/** A SimpleAccount behind EntryPoint 0.8. Its first operation deploys it, and it repays the bundler's gas. */
 export async function erc4337Account() {
   const owner = privateKeyToAccount(generatePrivateKey());
   const address = await read(a, factory, 'getAddress', owner.address, 0n);
   const [bundler] = await Promise.all([newKey(), fund(address)]);
 
   async function send(calls) {
-    const args = [calls.map(({ to }) => to), calls.map(({ value = 0n }) => value), calls.map(({ data }) => data)];
+    const args = [calls.map(({ to, value = 0n, data }) => ({ target: to, value, data }))];
     const operation = toPackedUserOperation({
       sender: address,
       nonce: 0n,
@@ -93,8 +93,8 @@ export async function erc4337Account() {
       ...(await a.estimateFeesPerGas()),
       signature: pad('0x', { size: 65 }),
     });
-    const raw = await read(a, entryPoint, 'getUserOpHash', operation);
-    const signed = { ...operation, signature: await owner.signMessage({ message: { raw } }) };
+    const hash = await read(a, entryPoint, 'getUserOpHash', operation);
+    const signed = { ...operation, signature: await owner.sign({ hash }) };
     // The EntryPoint catches a call that runs out of gas, so an estimate would be too low.
     const bundle = { ...entryPoint, functionName: 'handleOps', args: [[signed], bundler.account.address] };
     const receipt = await mined(bundler, bundler.writeContract({ ...bundle, gas: 1_500_000n }));

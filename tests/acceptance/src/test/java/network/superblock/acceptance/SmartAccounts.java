@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.Multicall3;
@@ -94,34 +95,50 @@ public final class SmartAccounts {
     return safe;
   }
 
-  /** Creates an EntryPoint 0.7 and a SimpleAccount. The EntryPoint catches each failed call. */
+  /** Creates an EntryPoint 0.8 and a SimpleAccount. The EntryPoint catches each failed call. */
   static Account entryPoint(NodeClient rollup, DevKey owner) {
     var entryPoint = create(rollup, owner, ERC_4337 + "EntryPoint");
     var factory = create(rollup, owner, ERC_4337 + "SimpleAccountFactory", entryPoint);
     var creation = call("createAccount(address,uint256)", owner.address(), 0L);
-    owner.transact(rollup, Optional.of(factory), creation, CREATION_GAS);
-    var account = rollup.read(factory, new ContractCall<>(creation, Hash32::new));
+    var lookUp = call("getAddress(address,uint256)", owner.address(), 0L);
+    var account = rollup.read(factory, new ContractCall<>(lookUp, Hash32::new));
+    // Only the EntryPoint may call the factory, so a first operation deploys the account.
+    var deployment = factory.bytes().concat(creation);
+    var first =
+        handling(
+            rollup, entryPoint, owner, it -> operation(account, 0, deployment, Bytes.EMPTY, it));
+    owner.transact(rollup, first.to(), first.input(), CREATION_GAS);
 
-    return (to, input, nonce) -> {
+    return (to, input, earlier) -> {
       var execution = call("execute(address,uint256,bytes)", to, 0L, input);
-      var unsigned = operation(account, nonce, execution, Bytes.EMPTY);
-      var hashing = call("getUserOpHash(" + OPERATION + ")", unsigned);
-      var hash = rollup.read(entryPoint, new ContractCall<>(hashing, Hash32::new));
-      var signed = List.of(operation(account, nonce, execution, personalSign(owner, hash)));
-      return new Call(
-          entryPoint, call("handleOps(" + OPERATION + "[],address)", signed, owner.address()));
+      return handling(
+          rollup,
+          entryPoint,
+          owner,
+          it -> operation(account, earlier + 1, Bytes.EMPTY, execution, it));
     };
   }
 
-  /** The operation offers no fee, because its owner sends it. */
-  private static Type operation(Hash32 account, long nonce, Bytes execution, Bytes signature) {
-    return struct(
-        account, nonce, Bytes.EMPTY, execution, OPERATION_GAS, 0L, 0L, Bytes.EMPTY, signature);
+  /** Returns the call that runs an operation, which {@code withSignature} builds. */
+  private static Call handling(
+      NodeClient rollup, Address entryPoint, DevKey owner, Function<Bytes, Type> withSignature) {
+    var hashing = call("getUserOpHash(" + OPERATION + ")", withSignature.apply(Bytes.EMPTY));
+    var hash = rollup.read(entryPoint, new ContractCall<>(hashing, Hash32::new));
+    var signed = List.of(withSignature.apply(sign(owner, hash)));
+    return new Call(
+        entryPoint, call("handleOps(" + OPERATION + "[],address)", signed, owner.address()));
   }
 
-  private static Bytes personalSign(DevKey key, Hash32 hash) {
+  /** The operation offers no fee, because its owner sends it. */
+  private static Type operation(
+      Hash32 account, long nonce, Bytes deployment, Bytes execution, Bytes signature) {
+    return struct(
+        account, nonce, deployment, execution, OPERATION_GAS, 0L, 0L, Bytes.EMPTY, signature);
+  }
+
+  private static Bytes sign(DevKey key, Hash32 hash) {
     var keys = Credentials.create(key.privateKey()).getEcKeyPair();
-    var parts = Sign.signPrefixedMessage(hash.toArray(), keys);
+    var parts = Sign.signMessage(hash.toArray(), keys, false);
     return Bytes.of(parts.getR()).concat(Bytes.of(parts.getS())).concat(Bytes.of(parts.getV()));
   }
 

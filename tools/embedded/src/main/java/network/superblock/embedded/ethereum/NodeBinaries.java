@@ -34,7 +34,7 @@ record NodeBinaries(
 
   Path geth() {
     var advice =
-        "geth not found: run go install github.com/ethereum/go-ethereum/cmd/geth@v1.17.10,"
+        "geth not found: run go install github.com/ethereum/go-ethereum/cmd/geth@v1.17.12,"
             + " then set GETH to ~/go/bin/geth or put that folder on the PATH";
     return findGeth().orElseThrow(() -> new StartFailedException(advice));
   }

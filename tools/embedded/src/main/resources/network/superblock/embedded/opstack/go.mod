@@ -1,7 +1,7 @@
 // Pins the OP Stack programs that the devnet and the tests run. build.sh builds them.
 module superblock/op-stack
 
-go 1.26.0
+go 1.27.0
 
 tool (
 	github.com/ethereum-optimism/optimism/op-batcher/cmd

@@ -20,7 +20,7 @@ class GethBinaryTest {
   void saysHowToGetAMissingProgram() {
     assertThatExceptionOfType(StartFailedException.class)
         .isThrownBy(() -> search(Map.of("PATH", "/nowhere")).geth())
-        .withMessageContaining("run go install github.com/ethereum/go-ethereum/cmd/geth@v1.17.10");
+        .withMessageContaining("run go install github.com/ethereum/go-ethereum/cmd/geth@v1.17.12");
   }
 
   @Test

@@ -43,7 +43,7 @@ class GethIT {
   static void needsGeth() {
     assumeTrue(
         Geth.isInstalled(),
-        "needs geth: go install github.com/ethereum/go-ethereum/cmd/geth@v1.17.10");
+        "needs geth: go install github.com/ethereum/go-ethereum/cmd/geth@v1.17.12");
   }
 
   @Test
