@@ -38,6 +38,12 @@ final class FairnessTable {
     assertThat(rows).hasSize(USERS.size() + 1);
   }
 
+  /** Returns whether the table promises anything to one of a scene's users. */
+  boolean hasGuaranteeFor(AttackScene scene) {
+    var column = columnOf(scene.attacker());
+    return scene.users().stream().anyMatch(user -> rows.get(USERS.indexOf(user)).get(column) > 0);
+  }
+
   /** Runs a scene, and describes each cell of the table that it breaks. */
   List<String> violationsIn(AttackScene scene) {
     Arrivals result;

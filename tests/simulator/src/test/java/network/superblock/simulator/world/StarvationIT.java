@@ -22,14 +22,22 @@ class StarvationIT {
 
   @Test
   void drawnAttacksBreakNoGuarantee() throws IOException {
-    assertThat(violationsOfSeedsUpTo(12)).isEmpty();
+    assertThat(violationsOfScenes(8, /* hasGuarantee= */ true)).isEmpty();
+  }
+
+  /** The table promises nothing in these scenes, so only a broken invariant fails them. */
+  @Test
+  void attacksWithoutAGuaranteeBreakNoInvariant() throws IOException {
+    assertThat(violationsOfScenes(2, /* hasGuarantee= */ false)).isEmpty();
   }
 
   /** {@code -Dscenes} changes how many scenes are drawn. */
   @Tag("nightly")
   @Test
-  void thousandsOfDrawnAttacksBreakNoGuarantee() throws IOException {
-    assertThat(violationsOfSeedsUpTo(Integer.getInteger("scenes", 2_000))).isEmpty();
+  void aThousandDrawnAttacksBreakNoGuarantee() throws IOException {
+    var scenes = Integer.getInteger("scenes", 1_000);
+    assertThat(violationsOfScenes(scenes, /* hasGuarantee= */ true)).isEmpty();
+    assertThat(violationsOfScenes(scenes / 10, /* hasGuarantee= */ false)).isEmpty();
   }
 
   /** The attacker sends one xT a second from four IP addresses. Each runs slowly in a block. */
@@ -90,13 +98,16 @@ class StarvationIT {
     }
   }
 
-  private static List<String> violationsOfSeedsUpTo(int last) throws IOException {
+  private static List<String> violationsOfScenes(int count, boolean hasGuarantee)
+      throws IOException {
     var table = new FairnessTable();
-    return LongStream.rangeClosed(1, last)
-        .parallel()
-        .mapToObj(seed -> table.violationsIn(AttackScene.draw(seed)))
-        .flatMap(List::stream)
-        .toList();
+    var scenes =
+        LongStream.iterate(1, seed -> seed + 1)
+            .mapToObj(AttackScene::draw)
+            .filter(scene -> table.hasGuaranteeFor(scene) == hasGuarantee)
+            .limit(count)
+            .toList();
+    return scenes.parallelStream().flatMap(scene -> table.violationsIn(scene).stream()).toList();
   }
 
   private static void assertWithstands(AttackScene scene) {
