@@ -82,6 +82,8 @@
     <acceptance.phase>none</acceptance.phase>
     <!-- The tests of one module may take this long. It stops a thread that ignores JUnit's interrupt. -->
     <module.test.seconds>3600</module.test.seconds>
+    <!-- This many classes with the tag concurrent share a network at a time. -->
+    <concurrent.classes>3</concurrent.classes>
     <!-- A terminal that has loaded .devnet/env must not point the tests at that devnet. -->
     <devnet.variables>SUPERBLOCK_URL,SUPERBLOCK_L1,SUPERBLOCK_KAFKA</devnet.variables>
     <!-- Most tests start services and wait, which is cheapest with the quick compiler alone. -->
@@ -774,6 +776,8 @@
         <excluded.tags/>
         <acceptance.phase>pre-integration-test</acceptance.phase>
         <module.test.seconds>0</module.test.seconds>
+        <!-- The fuzzer would use up the rate limit of other classes. -->
+        <concurrent.classes>1</concurrent.classes>
       </properties>
     </profile>
     <!-- -Dtest names Java tests, so the tests in npm and forge do not run. -->

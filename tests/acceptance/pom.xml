@@ -107,7 +107,26 @@
           <execution>
             <id>default</id>
             <configuration>
-              <groups>!untimed</groups>
+              <groups>!untimed &amp; !concurrent</groups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>concurrent</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <groups>concurrent</groups>
+              <properties>
+                <configurationParameters>
+                  ${junit.parameters}
+                  junit.jupiter.execution.parallel.enabled = true
+                  junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                  junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
+                  junit.jupiter.execution.parallel.config.strategy = fixed
+                  junit.jupiter.execution.parallel.config.fixed.parallelism = ${concurrent.classes}
+                </configurationParameters>
+              </properties>
             </configuration>
           </execution>
           <execution>

@@ -26,6 +26,7 @@ import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
+import network.superblock.xtqueue.simulation.AccountReader;
 import network.superblock.xtqueue.simulation.XtSimulator;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,7 @@ final class QueueScene {
   final SuperblockClient client;
   final TestPublisher publisher;
   final XtSimulator simulator;
+  final AccountReader accounts;
   private final QueueStore store;
   private final OfferRepository offers;
 
@@ -49,6 +51,7 @@ final class QueueScene {
     this.store = queue.getBean(QueueStore.class);
     this.offers = queue.getBean(OfferRepository.class);
     this.simulator = queue.getBean(XtSimulator.class);
+    this.accounts = queue.getBean(AccountReader.class);
     this.service = RunningService.of(queue);
     this.client = service.client();
     service.awaitReady();

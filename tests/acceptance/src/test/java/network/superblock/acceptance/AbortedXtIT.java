@@ -8,16 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import network.superblock.api.xt.XtReason;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.StatusName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 /** Cross-rollup transactions that must not commit. All are sent at once and share their slots. */
 @Timeout(240)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 @TestInstance(Lifecycle.PER_CLASS)
 class AbortedXtIT {
 
@@ -38,16 +38,18 @@ class AbortedXtIT {
 
   AbortedXtIT(TestDevnet network) {
     this.network = network;
-    // Unlike user 5, these users have reputation.
-    IntStream.rangeClosed(6, 9)
-        .mapToObj(user -> network.send(Demo.PINGPONG, Accounts.user(user)))
+    var users = network.newUsers(5);
+    // Unlike the first user, the others have reputation.
+    users.stream()
+        .skip(1)
+        .map(user -> network.send(Demo.PINGPONG, user))
         .toList()
         .forEach(sent -> network.finalized(sent.request().id()));
-    this.bridge = send(Demo.BRIDGE_NO_FUNDS, Accounts.user(5));
-    this.unsent = send(Demo.RECEIVE_WITHOUT_SEND, Accounts.user(6));
-    this.unread = send(Demo.UNREAD_WRITE, Accounts.user(7));
-    this.disordered = send(Demo.OUT_OF_ORDER, Accounts.user(8));
-    this.astray = send(Demo.NON_PARTICIPANT, Accounts.user(9));
+    this.bridge = send(Demo.BRIDGE_NO_FUNDS, users.get(0));
+    this.unsent = send(Demo.RECEIVE_WITHOUT_SEND, users.get(1));
+    this.unread = send(Demo.UNREAD_WRITE, users.get(2));
+    this.disordered = send(Demo.OUT_OF_ORDER, users.get(3));
+    this.astray = send(Demo.NON_PARTICIPANT, users.get(4));
   }
 
   /** What was sent, and what its user had before. */
@@ -88,7 +90,7 @@ class AbortedXtIT {
 
   @Test
   void anXtThatFailsOnlyInARealBlockAbortsAtTheVote() {
-    var user = Accounts.user(10);
+    var user = network.newUser();
     var before = holdings(user);
     var toItself = Optional.of(user.address());
     var payment = DevKey.unsigned(network.rollup(A).nextNonce(user), toItself, Bytes.EMPTY, 50_000);

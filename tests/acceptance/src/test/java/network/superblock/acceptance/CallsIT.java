@@ -26,6 +26,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.testkit.ProblemAssertions;
 import network.superblock.testkit.RawHttp;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.web3j.crypto.Hash;
@@ -35,19 +36,21 @@ import tools.jackson.databind.node.ObjectNode;
 /** A caller gives one call on rollup A, and the network finds the leg that serves it on B. */
 @Timeout(240)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class CallsIT {
 
-  private static final DevKey SENDER = Accounts.user(7);
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final long MINT_LIMIT = 500;
 
   private final TestDevnet network;
+  private final DevKey sender;
   private final TokenPair token;
   private final SuperblockClient console;
 
   CallsIT(TestDevnet network) {
     this.network = network;
-    this.token = new TokenPair(network, SENDER, MINT_LIMIT);
+    this.sender = network.newUser();
+    this.token = new TokenPair(network, sender, MINT_LIMIT);
     this.console = network.console();
   }
 
@@ -60,12 +63,12 @@ class CallsIT {
 
     var calls = token.transfer(receiver, 100);
     var prepared = console.xts().prepare(calls);
-    var xt = TestDevnet.signerOf(SENDER).sign(calls, prepared);
+    var xt = TestDevnet.signerOf(sender).sign(calls, prepared);
     assertThat(requireNonNull(prepared.legs()).get(1).transactions().getFirst().to())
         .isEqualToIgnoringCase(CallRouterContract.address(MAILBOX).toString());
     network.waitFor(console.submit(xt), INCLUDED);
     assertThat(token.balance(B, receiver)).isEqualTo(100);
-    assertThat(token.balance(A, SENDER.address())).isEqualTo(TokenPair.SUPPLY - 100);
+    assertThat(token.balance(A, sender.address())).isEqualTo(TokenPair.SUPPLY - 100);
   }
 
   @Test
@@ -121,6 +124,8 @@ class CallsIT {
     assertRefused(good.deepCopy().put("chainId", 5), 422, "chain-not-served");
     assertRefused(negative, 400, "malformed-body");
     assertRefused(good.deepCopy().without("permit"), 400, "malformed-body");
+    assertThat(assertRefused(good.deepCopy().without("spender"), 400, "malformed-body").detail())
+        .contains("spender is missing");
     assertThat(token.balance(A, user.address())).isEqualTo(100);
 
     var onlyOnA = token.deploy(A, Bytes.fromHex("60015ff3"));

@@ -18,7 +18,6 @@ import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Multicall3;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
-import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -26,6 +25,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.queue.StatusName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -35,10 +35,10 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(240)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CaughtRevertsIT {
 
-  private static final DevKey OWNER = Accounts.user(7);
   private static final Address ROUTER = CallRouterContract.address(ChainSetup.ON_ROLLUPS.mailbox());
 
   /**
@@ -48,6 +48,7 @@ class CaughtRevertsIT {
   private static final String READER = "6020355f5260205f60205f%s5f51025f5260205fa060205ff3";
 
   private final TestDevnet network;
+  private final DevKey owner;
   private final TokenPair token;
   private final NodeClient wallet;
   private final RemoteFeed feed;
@@ -56,9 +57,10 @@ class CaughtRevertsIT {
 
   CaughtRevertsIT(TestDevnet network) {
     this.network = network;
-    this.token = new TokenPair(network, OWNER, 500);
+    this.owner = network.newUser();
+    this.token = new TokenPair(network, owner, 500);
     this.wallet = new NodeClient(network.console().walletRpcUrl(A));
-    this.feed = RemoteFeed.deploy(network, token, OWNER);
+    this.feed = RemoteFeed.deploy(network, token, owner);
     this.byView = token.deployCode(A, READER.formatted("5f355afa"));
     this.byCall = token.deployCode(A, READER.formatted("5f5f355af1"));
   }
@@ -68,8 +70,8 @@ class CaughtRevertsIT {
     for (var reader : List.of(byCall, byView)) {
       var calls =
           UnsignedXt.of(
-              A, UnsignedCall.of(OWNER.address(), Multicall3.ADDRESS, readAndPost(reader)));
-      var xt = TestDevnet.signerOf(OWNER).sign(calls, network.console().xts().prepare(calls));
+              A, UnsignedCall.of(owner.address(), Multicall3.ADDRESS, readAndPost(reader)));
+      var xt = TestDevnet.signerOf(owner).sign(calls, network.console().xts().prepare(calls));
 
       network.waitFor(network.console().submit(xt), INCLUDED);
 
@@ -80,7 +82,7 @@ class CaughtRevertsIT {
 
   @Test
   void anXtThatSkipsTheQuoteAndLacksTheViewIsRefused() {
-    var xt = network.submitUnprepared(OWNER, Multicall3.ADDRESS, readAndPost(byView));
+    var xt = network.submitUnprepared(owner, Multicall3.ADDRESS, readAndPost(byView));
 
     var reason = requireNonNull(network.waitFor(xt, StatusName.ABORTED).reason());
 

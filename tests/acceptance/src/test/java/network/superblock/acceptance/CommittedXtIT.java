@@ -53,6 +53,7 @@ import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.Superblock;
 import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.RawHttp.Event;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -61,6 +62,7 @@ import org.junit.jupiter.api.Timeout;
 /** Cross-rollup transactions that commit. All are sent at once and share their slots. */
 @Timeout(240)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 @TestInstance(Lifecycle.PER_CLASS)
 class CommittedXtIT {
 
@@ -74,10 +76,8 @@ class CommittedXtIT {
                       .getBytes(UTF_8)))
           .toString();
 
-  private static final DevKey BRIDGER = Accounts.user(1);
-  private static final DevKey BACK_BRIDGER = Accounts.user(2);
-
   private final TestDevnet network;
+  private final List<DevKey> bridgers;
   private final List<BigInteger> tokensBefore;
   private final SentXt pingPong;
   private final SentXt bridge;
@@ -86,11 +86,13 @@ class CommittedXtIT {
 
   CommittedXtIT(TestDevnet network) {
     this.network = network;
-    this.tokensBefore = tokens(network);
-    this.pingPong = network.send(Demo.PINGPONG, Accounts.user(0));
-    this.bridge = network.send(Demo.BRIDGE, BRIDGER);
-    this.bridgeBack = network.sendBack(Demo.BRIDGE, BACK_BRIDGER);
-    this.relay = network.send(Demo.RELAY, Accounts.user(3));
+    var users = network.newUsers(4);
+    this.bridgers = users.subList(1, 3);
+    this.tokensBefore = tokens(network, bridgers);
+    this.pingPong = network.send(Demo.PINGPONG, users.get(0));
+    this.bridge = network.send(Demo.BRIDGE, users.get(1));
+    this.bridgeBack = network.sendBack(Demo.BRIDGE, users.get(2));
+    this.relay = network.send(Demo.RELAY, users.get(3));
   }
 
   @Test
@@ -125,7 +127,7 @@ class CommittedXtIT {
     assertIsFinal(bridge);
     assertIsFinal(bridgeBack);
     var lessTheReservesFee = new BigInteger("4997500000000000000");
-    assertThat(tokens(network))
+    assertThat(tokens(network, bridgers))
         .containsExactly(
             tokensBefore.get(0).subtract(Demo.BRIDGED),
             tokensBefore.get(1).add(lessTheReservesFee),
@@ -155,9 +157,9 @@ class CommittedXtIT {
   }
 
   /** Of who bridges from A on A and on B, of who bridges from B on A and on B. */
-  private static List<BigInteger> tokens(TestDevnet network) {
+  private static List<BigInteger> tokens(TestDevnet network, List<DevKey> bridgers) {
     var balances = new ArrayList<BigInteger>();
-    for (var user : List.of(BRIDGER, BACK_BRIDGER)) {
+    for (var user : bridgers) {
       for (var rollup : network.bothRollups()) {
         balances.add(rollup.tokens(user.address()));
       }
@@ -167,7 +169,7 @@ class CommittedXtIT {
 
   @Test
   void theEventStreamTellsEveryStatusInOrderAndLosesNothingWhenItBreaks() {
-    var xt = network.sign(Demo.PINGPONG, Accounts.user(4));
+    var xt = network.sign(Demo.PINGPONG, network.newUser());
     var path = streamOf(network.submit(xt));
     var queue = new RawHttp(network.queue().url());
     // Loses the connection in the middle and comes back as browsers do.

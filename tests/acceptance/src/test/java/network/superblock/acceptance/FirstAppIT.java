@@ -1,12 +1,9 @@
 package network.superblock.acceptance;
 
-import static network.superblock.acceptance.Handbook.ROOT;
-import static network.superblock.acceptance.Handbook.blocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.acceptance.browser.FirstApp;
 import network.superblock.acceptance.browser.FirstAppFailures;
@@ -18,12 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows the handbook's pages for app developers on the running network. */
 @Timeout(900)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class FirstAppIT {
 
   private static final String SDK_PAGE = "docs/apps/sending.md";
-  private static final String RECIPES = "docs/apps/recipes.md";
-  private static final String TOKENS = "docs/apps/tokens.md";
-  private static final String LIQUIDITY = "docs/apps/liquidity.md";
+  static final String RECIPES = "docs/apps/recipes.md";
+  static final String TOKENS = "docs/apps/tokens.md";
+  static final String LIQUIDITY = "docs/apps/liquidity.md";
 
   private final TestDevnet network;
 
@@ -64,21 +62,6 @@ class FirstAppIT {
             .contains("It ran on");
         assertThat(app.run("cat web/deployment.json")).contains(nginx.url());
       }
-    }
-  }
-
-  @Test
-  void thePagesQuoteTheAppsFiles() throws Exception {
-    var sources = new StringBuilder();
-    try (var files = Files.find(ROOT.resolve("examples/swap"), 2, (_, it) -> it.isRegularFile())) {
-      for (var file : files.toList()) {
-        sources.append(Files.readString(file));
-      }
-    }
-    for (var page : List.of(FirstApp.PAGE, RECIPES, TOKENS, LIQUIDITY, "docs/apps/testing.md")) {
-      assertThat(blocks(page, "(?:solidity|js|ts)"))
-          .isNotEmpty()
-          .allSatisfy(quote -> assertThat(sources).containsIgnoringWhitespaces(quote));
     }
   }
 }

@@ -9,15 +9,11 @@ import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Method;
 import java.math.BigInteger;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import network.superblock.api.block.BlockReport;
 import network.superblock.api.block.CopiedRecord;
 import network.superblock.api.slot.InstanceReport;
@@ -40,52 +36,44 @@ import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Address;
 import network.superblock.testkit.ProblemAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.aop.MethodBeforeAdvice;
-import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.web.service.annotation.GetExchange;
 
 /**
  * Reads the real services through the console with the Java client, which fails if a response lacks
- * a field of its record.
+ * a field of its record. {@link JavaClientCoverageTest} checks that no read is left out.
  */
 @Timeout(300)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class JavaClientIT {
 
-  private static final DevKey USER = Accounts.user(4);
-
   private final TestDevnet network;
+  private final DevKey user;
   private final SuperblockClient client;
-  private final Set<Method> called = new HashSet<>();
 
   JavaClientIT(TestDevnet network) {
     this.network = network;
+    this.user = network.newUser();
     this.client = network.console();
   }
 
   @Test
   void everyCallThatReadsGetsItsRecord() {
-    var xt = readsTheQueue(watched(client.xts()));
-    readsTheSlots(watched(client.slots()), xt);
-    readsTheBlocks(watched(client.blocks()), xt);
-    readsTheSuperblocks(watched(client.superblocks()), xt);
-    readsTheGateway(watched(client.gateway()));
+    var xt = readsTheQueue(client.xts());
+    readsTheSlots(client.slots(), xt);
+    readsTheBlocks(client.blocks(), xt);
+    readsTheSuperblocks(client.superblocks(), xt);
+    readsTheGateway(client.gateway());
     readsASequencer(client.service("sequencer-" + A));
-    assertThat(watched(client.relayer()).terms().address()).isEqualTo(Accounts.owner().address());
+    assertThat(client.relayer().terms().address()).isEqualTo(Accounts.owner().address());
     ProblemAssertions.assertRefused(
-        () -> watched(client.relayer()).transaction(xt.xtId().hash()), 404, "not-found");
+        () -> client.relayer().transaction(xt.xtId().hash()), 404, "not-found");
     ProblemAssertions.assertRefused(
-        () -> watched(client.relayer()).order(xt.xtId().hash()), 404, "not-found");
+        () -> client.relayer().order(xt.xtId().hash()), 404, "not-found");
     assertThat(client.network().rollups()).containsExactly(A, B);
-
-    var reads =
-        Stream.of(SuperblockClient.class.getMethods())
-            .flatMap(api -> Stream.of(api.getReturnType().getMethods()))
-            .filter(call -> call.isAnnotationPresent(GetExchange.class));
-    assertThat(reads).as("a new call needs a line in this test").isNotEmpty().isSubsetOf(called);
   }
 
   @Test
@@ -98,7 +86,7 @@ class JavaClientIT {
     var contracts = AppContracts.newest(mailbox);
     var wrapper = contracts.wrapperOf(A, Address.ZERO);
     var far = client.rollup(B);
-    var balance = TokenContract.balanceOf(USER.address());
+    var balance = TokenContract.balanceOf(user.address());
     var before = far.codeAt(wrapper).isEmpty() ? BigInteger.ZERO : far.read(wrapper, balance);
 
     var printed =
@@ -108,7 +96,7 @@ class JavaClientIT {
                 "SUPERBLOCK_URL", client.url(),
                 "MAILBOX", mailbox,
                 "BRIDGE", contracts.bridge(),
-                "KEY", USER.privateKey()));
+                "KEY", user.privateKey()));
 
     var after = before.add(BigInteger.TEN.pow(15));
     assertThat(far.read(wrapper, balance)).isEqualTo(after);
@@ -119,12 +107,12 @@ class JavaClientIT {
   }
 
   private XtReport readsTheQueue(XtApi xts) {
-    var from = USER.address();
-    var nonce = network.rollup(A).nextNonce(USER);
+    var from = user.address();
+    var nonce = network.rollup(A).nextNonce(user);
     var transfer = TokenContract.crosschainTransfer(B, from, BigInteger.ONE);
     var calls =
         UnsignedXt.of(A, UnsignedXt.UnsignedCall.of(from, RollupView.CONTRACTS.token(), transfer));
-    var signed = TestDevnet.signerOf(USER).sign(calls, xts.prepare(calls));
+    var signed = TestDevnet.signerOf(user).sign(calls, xts.prepare(calls));
     assertThat(xts.simulate(XtSubmission.of(signed)).wouldCommit()).isTrue();
     var id = client.submit(signed);
     assertThat(xts.nonces(A, from, nonce)).containsExactly(nonce);
@@ -206,20 +194,12 @@ class JavaClientIT {
   }
 
   private void readsASequencer(SuperblockClient service) {
-    var sequencer = watched(service.sequencer());
+    var sequencer = service.sequencer();
     assertThat(sequencer.report().head()).isPresent();
     // Only an OP rollup has modes. OpStackIT reads their report with `superblock rollup mode`.
-    assertRefused(sequencer::mode, 404, "not-found");
-    var actuator = watched(service.actuator());
+    assertRefused(() -> sequencer.mode(), 404, "not-found");
+    var actuator = service.actuator();
     assertThat(actuator.health("readiness").components()).containsKey("l2");
     assertThat(actuator.metric("superblock.sequencer.votes", "ballot:commit").value()).isPositive();
-  }
-
-  /** Notes which methods of an interface the test calls. */
-  @SuppressWarnings("unchecked") // The proxy has all interfaces of its target.
-  private <T> T watched(T api) {
-    var proxies = new ProxyFactory(api);
-    proxies.addAdvice((MethodBeforeAdvice) (method, _, _) -> called.add(method));
-    return (T) proxies.getProxy();
   }
 }

@@ -18,14 +18,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.setup.Accounts;
 import network.superblock.testkit.RunningService;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What running services tell of themselves: to Prometheus, against the handbook's tables. */
 @Timeout(240)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class MetricsIT {
 
   private static final Pattern ROW =
@@ -45,7 +46,7 @@ class MetricsIT {
   void everyMetricIsDescribedWithItsLabels() throws IOException {
     var described = described();
     // By then every service has done its part of it.
-    var xt = network.send(Demo.PINGPONG, Accounts.user(0));
+    var xt = network.send(Demo.PINGPONG, network.newUser());
     assertThat(xt.end().status()).isEqualTo(FINALIZED);
     await()
         .atMost(TestDevnet.LIMIT)

@@ -1,20 +1,12 @@
 package network.superblock.acceptance;
 
-import java.util.Comparator;
-import org.junit.jupiter.api.ClassDescriptor;
-import org.junit.jupiter.api.ClassOrderer;
-import org.junit.jupiter.api.ClassOrdererContext;
+import network.superblock.testkit.FixtureOrder;
 
 /** Runs the classes that share a network one after the other, so that it starts only once. */
-public final class NetworkOrder implements ClassOrderer {
+public final class NetworkOrder extends FixtureOrder {
 
   @Override
-  public void orderClasses(ClassOrdererContext context) {
-    context
-        .getClassDescriptors()
-        .sort(
-            Comparator.comparing(
-                ClassDescriptor::getTestClass,
-                Comparator.comparing(SharedDevnet::kindFor).thenComparing(Class::getName)));
+  protected int groupOf(Class<?> test) {
+    return SharedDevnet.kindFor(test).ordinal();
   }
 }

@@ -12,13 +12,13 @@ import network.superblock.api.xt.LegReport.LogReport;
 import network.superblock.api.xt.XtReport;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.OrdersContract;
-import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.EtherReserve;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the cases of {@code src/test/onchain}, in which wallets open orders on their own rollup. */
 @Timeout(600)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class OnchainOrdersIT {
 
   private static final Hash32 TRANSFER_SINGLE =
@@ -86,7 +87,7 @@ class OnchainOrdersIT {
             "node --test-reporter=spec " + script,
             Map.of(
                 "SUPERBLOCK_URL", network.console().url(),
-                "KEY", Accounts.user(7).privateKey(),
+                "KEY", network.newUser().privateKey(),
                 "ORDERS", OrdersContract.address(mailbox),
                 "BRIDGE", BridgeContract.address(mailbox),
                 "ETHER_RESERVE", EtherReserve.ADDRESS));

@@ -6,12 +6,14 @@ import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.testkit.RawHttp;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Uses the running network through the console's address alone. */
 @Timeout(300)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class OneAddressIT {
 
   private final TestDevnet network;

@@ -10,7 +10,6 @@ import java.time.Duration;
 import network.superblock.api.ApiJson;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.setup.Accounts;
 import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Holds the running network against its OpenAPI document. */
 @Timeout(400)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class OpenApiIT {
 
   private static final String DOCUMENT = "/api/v1/openapi.json";
@@ -51,8 +51,8 @@ class OpenApiIT {
         "python3",
         FILES + "/real_responses.py",
         console.base().toString(),
-        signed(Demo.PINGPONG, 3),
-        signed(Demo.BRIDGE_NO_FUNDS, 4));
+        signed(Demo.PINGPONG),
+        signed(Demo.BRIDGE_NO_FUNDS));
   }
 
   @Test
@@ -66,9 +66,9 @@ class OpenApiIT {
         console.base() + DOCUMENT);
   }
 
-  private String signed(Demo demo, int user) {
+  private String signed(Demo demo) {
     return ApiJson.MAPPER.writeValueAsString(
-        XtSubmission.of(network.sign(demo, Accounts.user(user))));
+        XtSubmission.of(network.sign(demo, network.newUser())));
   }
 
   private void check(String... command) throws Exception {

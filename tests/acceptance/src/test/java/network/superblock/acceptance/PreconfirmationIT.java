@@ -23,6 +23,7 @@ import network.superblock.ethereum.rlp.RlpItem;
 import network.superblock.ethereum.rlp.RlpLimits;
 import network.superblock.ethereum.rlp.RlpString;
 import network.superblock.testkit.ProblemAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -32,6 +33,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Timeout(450)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class PreconfirmationIT {
 
   private final TestDevnet network;

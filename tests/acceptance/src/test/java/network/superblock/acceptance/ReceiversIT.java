@@ -23,12 +23,12 @@ import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
-import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.testkit.ProblemAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -36,10 +36,10 @@ import org.junit.jupiter.api.Timeout;
 /** No way of sending an xT pays an account that can never spend what it gets. */
 @Timeout(240)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReceiversIT {
 
-  private static final DevKey OWNER = Accounts.user(7);
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final Address ROUTER = CallRouterContract.address(MAILBOX);
   private static final Address BRIDGE = BridgeContract.address(MAILBOX);
@@ -48,6 +48,7 @@ class ReceiversIT {
       "a contract on rollup %s, but has no code on rollup %s".formatted(A, B);
 
   private final TestDevnet network;
+  private final DevKey owner;
   private final SuperblockClient console;
   private final TokenPair token;
 
@@ -56,8 +57,9 @@ class ReceiversIT {
 
   ReceiversIT(TestDevnet network) {
     this.network = network;
+    this.owner = network.newUser();
     this.console = network.console();
-    this.token = new TokenPair(network, OWNER, 500);
+    this.token = new TokenPair(network, owner, 500);
     this.safe =
         token
             .newWallet(1)
@@ -82,27 +84,27 @@ class ReceiversIT {
 
   @Test
   void anXtThatSkipsTheQuoteIsRefusedToo() {
-    var xt = network.submitUnprepared(OWNER, token.on(A), TokenPair.transferTo(B, safe, 1));
+    var xt = network.submitUnprepared(owner, token.on(A), TokenPair.transferTo(B, safe, 1));
 
     assertLost(requireNonNull(network.waitFor(xt, StatusName.ABORTED).reason()), safe, ONLY_ON_A);
   }
 
   @Test
   void etherIsNotPaidToSuchAContractOrToMulticall3OrToTheSendersOwnRemoteAccount() {
-    var payment = new UnsignedCall(OWNER.address(), safe, "1", null, null, null, null);
+    var payment = new UnsignedCall(owner.address(), safe, "1", null, null, null, null);
     assertLost(prepare(onB(payment)), safe, ONLY_ON_A);
 
     assertLost(
         prepare(token.transfer(Multicall3.ADDRESS, 1)), Multicall3.ADDRESS, "anybody can take it");
     assertNoTokenPays(BRIDGE, "one of the network's contracts");
 
-    var account = console.rollup(A).read(BRIDGE, BridgeContract.accountOf(A, OWNER.address()));
+    var account = console.rollup(A).read(BRIDGE, BridgeContract.accountOf(A, owner.address()));
     var route =
         new BridgeContract.Request(
             B, Address.ZERO, BigInteger.ONE, List.of(), A, Address.ZERO, BigInteger.ONE, account);
     var call =
         new UnsignedCall(
-            OWNER.address(), BRIDGE, "1", BridgeContract.sendAndCall(route), null, null, null);
+            owner.address(), BRIDGE, "1", BridgeContract.sendAndCall(route), null, null, null);
     assertLost(prepare(UnsignedXt.of(A, call)), account, "remote account");
   }
 
@@ -112,12 +114,12 @@ class ReceiversIT {
         UnsignedXt.of(
             A,
             UnsignedCall.of(
-                OWNER.address(),
+                owner.address(),
                 BRIDGE,
                 call("introduce(uint256,address)", B.value(), token.on(A))));
     network.waitFor(
         console.submit(
-            TestDevnet.signerOf(OWNER).sign(introduce, console.xts().prepare(introduce))),
+            TestDevnet.signerOf(owner).sign(introduce, console.xts().prepare(introduce))),
         INCLUDED);
     var wrapper = console.rollup(B).read(BRIDGE, BridgeContract.wrapperOf(A, token.on(A)));
 
@@ -135,8 +137,8 @@ class ReceiversIT {
         "the proxy of the order's executor");
 
     // Multicall3 plays a shop that pays its caller in another token.
-    var goods = new TokenPair(network, OWNER, 1).on(A);
-    OWNER.transact(
+    var goods = new TokenPair(network, owner, 1).on(A);
+    owner.transact(
         console.rollup(A),
         Optional.of(goods),
         TokenContract.transfer(Multicall3.ADDRESS, BigInteger.ONE),
@@ -156,13 +158,13 @@ class ReceiversIT {
         .isEqualTo(call("ReceiverCannotSpend(address)", receiver));
 
     var transfer = TokenContract.transfer(receiver, BigInteger.ONE);
-    var payment = UnsignedCall.of(OWNER.address(), ChainSetup.ON_ROLLUPS.token(), transfer);
+    var payment = UnsignedCall.of(owner.address(), ChainSetup.ON_ROLLUPS.token(), transfer);
     assertLost(prepare(onB(payment)), receiver, why);
   }
 
   /** Returns an xT that makes this call on B, and nothing on A. */
-  private static UnsignedXt onB(UnsignedCall call) {
-    var nothing = UnsignedCall.of(OWNER.address(), ROUTER, CallRouterContract.serve(List.of()));
+  private UnsignedXt onB(UnsignedCall call) {
+    var nothing = UnsignedCall.of(owner.address(), ROUTER, CallRouterContract.serve(List.of()));
     return new UnsignedXt(
         List.of(
             new UnsignedXt.UnsignedLeg(A, List.of(nothing)),

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.setup.Accounts;
 import network.superblock.testkit.RawHttp;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 /** What the services know and nobody else may: it is in no log, from the network's start on. */
 @Timeout(240)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class SecretsIT {
 
   private final WatchedDevnet network;
@@ -23,7 +24,7 @@ class SecretsIT {
 
   @Test
   void noKeyAndNoPasswordIsLogged() {
-    var xt = network.sign(Demo.PINGPONG, Accounts.user(15));
+    var xt = network.sign(Demo.PINGPONG, network.newUser());
     network.submit(xt);
     showKey("/api/v1/xts");
     showKey("/api/v1/nothing");

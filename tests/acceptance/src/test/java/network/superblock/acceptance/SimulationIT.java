@@ -19,30 +19,31 @@ import network.superblock.client.XtException;
 import network.superblock.contracts.Multicall3;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.StatusName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Asking what would become of an xT, which the queue determines with the sequencers' help. */
 @Timeout(240)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class SimulationIT {
 
-  private static final DevKey USER = Accounts.user(15);
-
   private final TestDevnet network;
+  private final DevKey owner;
 
   SimulationIT(TestDevnet network) {
     this.network = network;
+    this.owner = network.newUser();
   }
 
   @Test
   void aTrueCycleWouldCommitAndNothingOfItIsKept() {
-    var xt = network.sign(Demo.PINGPONG, USER);
+    var xt = network.sign(Demo.PINGPONG, owner);
     var report = simulated(xt);
     assertThat(report.wouldCommit()).as("%s", report).isTrue();
     assertThat(report.xtId()).isEqualTo(xt.id());
@@ -52,13 +53,13 @@ class SimulationIT {
 
     assertRefused(() -> network.report(xt.id()), 404, "not-found");
     for (var rollup : network.bothRollups()) {
-      assertThat(rollup.nextNonce(USER)).isEqualTo(rollup.minedNonce(USER));
+      assertThat(rollup.nextNonce(owner)).isEqualTo(rollup.minedNonce(owner));
     }
   }
 
   @Test
   void aBridgeWithoutFundsWouldNotAndTheResponseSaysWhy() {
-    var report = simulated(network.sign(Demo.BRIDGE_NO_FUNDS, USER));
+    var report = simulated(network.sign(Demo.BRIDGE_NO_FUNDS, owner));
     assertThat(report.wouldCommit()).as("%s", report).isFalse();
     var reason = requireNonNull(report.reason());
     assertThat(reason.kind()).as("%s", reason).isEqualTo(XtReason.Kind.VOTED_DOWN);
@@ -68,9 +69,9 @@ class SimulationIT {
 
   @Test
   void callTracesAreOffByDefault() {
-    var xt = network.submit(network.sign(Demo.BRIDGE_NO_FUNDS, Accounts.user(14)));
+    var xt = network.submit(network.sign(Demo.BRIDGE_NO_FUNDS, owner));
     network.waitFor(xt, StatusName.ABORTED);
-    var call = UnsignedXt.UnsignedCall.of(USER.address(), USER.address(), Bytes.EMPTY);
+    var call = UnsignedXt.UnsignedCall.of(owner.address(), owner.address(), Bytes.EMPTY);
 
     assertRefused(() -> network.console().xts().trace(xt), 403, "tracing-disabled");
     assertRefused(
@@ -79,9 +80,9 @@ class SimulationIT {
 
   @Test
   void aReusedQuoteCommitsValidCallsAndCostsNothingOtherwise() {
-    var token = new TokenPair(network, USER, TokenPair.SUPPLY);
+    var token = new TokenPair(network, owner, TokenPair.SUPPLY);
     var client = network.console();
-    var signer = TestDevnet.signerOf(USER);
+    var signer = TestDevnet.signerOf(owner);
     var receiver = DevKey.named("a receiver of quoted transfers").address();
     var transfers = new ReusableQuote(client);
     var quote = requireNonNull(transfers.simulate(token.transfer(receiver, 1)).quote());
@@ -100,12 +101,12 @@ class SimulationIT {
 
     transfers.sendAndWait(token.transfer(receiver, 7), signer);
     assertThat(token.balance(B, receiver)).isEqualTo(7);
-    assertThat(token.balance(A, USER.address())).isEqualTo(TokenPair.SUPPLY - 7);
+    assertThat(token.balance(A, owner.address())).isEqualTo(TokenPair.SUPPLY - 7);
   }
 
   @Test
   void anOrderWithAQuoteGetsTheErrorOfItsSimulation() {
-    var token = new TokenPair(network, USER, TokenPair.SUPPLY);
+    var token = new TokenPair(network, owner, TokenPair.SUPPLY);
     var user = token.newUser(100);
     token.relay(token.order(user, 0, 1, 1));
     var greedy = token.laterOrder(user, 1, 2, 3, token.quoteOrder(user));

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import network.superblock.devnet.setup.Accounts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class SponsoredWalletsIT {
 
   private static final String CAST = "bash sponsored/with-cast.sh";
@@ -38,7 +39,7 @@ class SponsoredWalletsIT {
   void startTheScripts() throws Exception {
     scripts.putAll(
         WalletScript.startAll(
-            network, Accounts.user(2), List.of(CAST, VIEM, ETHERS, WEB3, ORACLE)));
+            network, network.newUser(), List.of(CAST, VIEM, ETHERS, WEB3, ORACLE)));
   }
 
   @AfterAll

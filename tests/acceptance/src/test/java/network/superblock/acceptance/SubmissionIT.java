@@ -14,9 +14,9 @@ import network.superblock.api.ApiJson;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.message.XtRequest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -24,10 +24,8 @@ import tools.jackson.databind.JsonNode;
 /** The ways in, and the way out before it is too late. */
 @Timeout(240)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class SubmissionIT {
-
-  private static final DevKey SENDER = Accounts.user(12);
-  private static final DevKey UNDECIDED = Accounts.user(13);
 
   private final TestDevnet network;
 
@@ -37,7 +35,7 @@ class SubmissionIT {
 
   @Test
   void anXtSentToASequencerIsForwardedAndFinalAndNeverQueuedTwice() {
-    var xt = network.sign(Demo.PINGPONG, SENDER);
+    var xt = network.sign(Demo.PINGPONG, network.newUser());
     JsonNode body = ApiJson.MAPPER.valueToTree(XtSubmission.of(xt));
     var sent = network.rollup(A).sequencer().call("eth_sendXTransaction", body);
     assertThat(sent.asString()).isEqualTo(xt.id().toString());
@@ -71,13 +69,14 @@ class SubmissionIT {
 
   /** The queue holds this xT back, because it waits for a nonce that nobody uses. */
   private XtRequest behindANonceGap() {
+    var user = network.newUser();
     var xt = network.demos().newXt();
     for (var rollup : network.bothRollups()) {
-      var nonce = rollup.nextNonce(UNDECIDED) + 1;
-      var toItself = Optional.of(UNDECIDED.address());
+      var nonce = rollup.nextNonce(user) + 1;
+      var toItself = Optional.of(user.address());
       xt.add(
           rollup.chain(),
-          UNDECIDED.signingKey(),
+          user.signingKey(),
           DevKey.unsigned(nonce, toItself, Bytes.EMPTY, 100_000));
     }
     return xt.sign();

@@ -1,10 +1,12 @@
 package network.superblock.acceptance;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
 import static network.superblock.protocol.queue.StatusName.FINALIZED;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -14,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
 import network.superblock.api.block.BlockReport;
 import network.superblock.api.superblock.SuperblockReport;
 import network.superblock.api.xt.EventReport;
@@ -29,6 +33,7 @@ import network.superblock.client.XtSigner;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.L1Deployment;
+import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
@@ -44,6 +49,9 @@ import network.superblock.embedded.Port;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.market.MarketNetwork;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
@@ -66,6 +74,12 @@ public class TestDevnet implements AutoCloseable {
   public static final Duration SLOT = Duration.ofSeconds(6);
   private static final Duration L1_INTERVAL = Duration.ofSeconds(1);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
+
+  /** The test account that funds new users. Neither the handbook nor the live page uses it. */
+  private static final int FUNDER = 6;
+
+  private static final Wei USERS_ETHER = new Wei(BigInteger.TEN.pow(18 + 2));
+  private static final BigInteger USERS_GOLD = BigInteger.TEN.pow(18 + 3);
 
   private final Devnet devnet;
 
@@ -195,6 +209,39 @@ public class TestDevnet implements AutoCloseable {
   /** The gateway that publishes for a rollup's sequencer. */
   GatewayApi gateway(ChainId chain) {
     return clientAt(of(chain, devnet.endpoints().gateways())).gateway();
+  }
+
+  /** Returns an account that no other test uses, with ether and GOLD on both rollups. */
+  DevKey newUser() {
+    return newUsers(1).getFirst();
+  }
+
+  /** Funds several {@link #newUser new users} at once. They have no reputation. */
+  List<DevKey> newUsers(int count) {
+    var users =
+        Stream.generate(() -> DevKey.named("user " + UUID.randomUUID())).limit(count).toList();
+    var last = bothRollups().stream().collect(toMap(RollupView::sequencer, it -> fund(it, users)));
+    last.forEach(NodeClient::awaitSuccess);
+    return users;
+  }
+
+  /** Sends the funds, and returns the hash of the last transaction. */
+  private synchronized Hash32 fund(RollupView rollup, List<DevKey> users) {
+    var funder = Accounts.user(FUNDER);
+    var nonce = rollup.nextNonce(funder);
+    var last = Hash32.ZERO;
+    for (var user : users) {
+      var ether =
+          DevKey.unsigned(nonce++, Optional.of(user.address()), USERS_ETHER, Bytes.EMPTY, 21_000);
+      var _ =
+          rollup
+              .sequencer()
+              .send(SignedTransaction.sign(ether, funder.signingKey(), rollup.chain()).raw());
+      var gold = TokenContract.transfer(user.address(), USERS_GOLD);
+      last =
+          rollup.sequencer().send(rollup.sign(funder, nonce++, RollupView.CONTRACTS.token(), gold));
+    }
+    return last;
   }
 
   /** Sends a demo xT from A to B. */

@@ -10,27 +10,28 @@ import java.util.stream.Collectors;
 import network.superblock.acceptance.Spans.TracedSpan;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.setup.Accounts;
 import network.superblock.service.tracing.XtTracer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** One trace for an xT, whichever services it passes. */
 @Timeout(240)
 @WholeNetwork
+@Tag(WholeNetwork.CONCURRENT)
 class TraceIT {
 
-  private static final DevKey USER = Accounts.user(15);
-
   private final WatchedDevnet network;
+  private final DevKey user;
 
   TraceIT(WatchedDevnet network) {
     this.network = network;
+    this.user = network.newUser();
   }
 
   @Test
   void everyServiceThatMeetsAnXtWritesIntoItsOneTrace() {
-    var sentXt = network.send(Demo.PINGPONG, USER);
+    var sentXt = network.send(Demo.PINGPONG, user);
     assertThat(sentXt.end().status()).isEqualTo(FINALIZED);
     var id = XtTracer.traceIdOf(sentXt.request().id());
     // Each service sends its spans at its own rate.

@@ -1,5 +1,7 @@
 package network.superblock.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,5 +61,6 @@ final class WatchedDevnet extends TestDevnet {
     super.close();
     spans.close();
     logs.stop();
+    assertThat(logs.leaks()).as("the loggers that have written a secret").isEmpty();
   }
 }

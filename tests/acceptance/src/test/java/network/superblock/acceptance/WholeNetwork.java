@@ -21,4 +21,10 @@ public @interface WholeNetwork {
 
   /** Tags a class that asserts nothing about speed. Two JVMs share these, after all others. */
   String UNTIMED = "untimed";
+
+  /**
+   * Tags a class that runs beside two others on a shared network. It must send from {@link
+   * TestDevnet#newUsers new users} only, stop no service, and assert nothing about others' traffic.
+   */
+  String CONCURRENT = "concurrent";
 }
