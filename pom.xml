@@ -82,6 +82,11 @@
     <acceptance.phase>none</acceptance.phase>
     <!-- The tests of one module may take this long. It stops a thread that ignores JUnit's interrupt. -->
     <module.test.seconds>3600</module.test.seconds>
+    <!-- A module's ITs run in this many JVMs, and in this order. -->
+    <it.forks>1</it.forks>
+    <it.order>alphabetical</it.order>
+    <!-- The modules that most others wait for take this many JVMs instead. The profile acceptance changes it. -->
+    <long.module.forks>1</long.module.forks>
     <!-- This many classes with the tag concurrent share a network at a time. -->
     <concurrent.classes>3</concurrent.classes>
     <!-- A terminal that has loaded .devnet/env must not point the tests at that devnet. -->
@@ -486,6 +491,9 @@
             </properties>
             <excludedEnvironmentVariables>${devnet.variables}</excludedEnvironmentVariables>
             <excludedGroups>${excluded.tags}</excludedGroups>
+            <forkCount>${it.forks}</forkCount>
+            <runOrder>${it.order}</runOrder>
+            <runOrderRandomSeed>${shuffle}</runOrderRandomSeed>
           </configuration>
         </plugin>
         <!-- A library's test jar holds fixtures for other modules, but no logging settings or migrations. -->
@@ -767,6 +775,7 @@
       <id>acceptance</id>
       <properties>
         <excluded.tags>nightly</excluded.tags>
+        <long.module.forks>2</long.module.forks>
         <acceptance.phase>pre-integration-test</acceptance.phase>
       </properties>
     </profile>
@@ -778,6 +787,18 @@
         <module.test.seconds>0</module.test.seconds>
         <!-- The fuzzer would use up the rate limit of other classes. -->
         <concurrent.classes>1</concurrent.classes>
+      </properties>
+    </profile>
+    <!-- -Dshuffle=<seed> finds ITs that depend on what an earlier class has left in a shared fixture. -->
+    <profile>
+      <id>shuffle</id>
+      <activation>
+        <property>
+          <name>shuffle</name>
+        </property>
+      </activation>
+      <properties>
+        <it.order>random</it.order>
       </properties>
     </profile>
     <!-- -Dtest names Java tests, so the tests in npm and forge do not run. -->

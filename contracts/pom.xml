@@ -15,6 +15,11 @@
   <name>Superblock :: contracts</name>
   <description>Runs npm and forge while Maven builds the first Java modules.</description>
 
+  <properties>
+    <!-- .ci/run sets this to none, and runs Slither while the networks wait. -->
+    <slither.phase>${checks.phase}</slither.phase>
+  </properties>
+
   <build>
     <plugins>
       <plugin>
@@ -34,7 +39,7 @@
           </execution>
           <execution>
             <id>slither</id>
-            <phase>${checks.phase}</phase>
+            <phase>${slither.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>

@@ -15,6 +15,7 @@
   <description>Builds one rollup's blocks beside its execution node, and votes on xTs.</description>
 
   <properties>
+    <it.forks>${long.module.forks}</it.forks>
     <start-class>network.superblock.sequencer.SequencerServiceApplication</start-class>
   </properties>
 

@@ -15,6 +15,7 @@
   <description>Opens, decides, seals and closes slots; writes the slot topic.</description>
 
   <properties>
+    <it.forks>${long.module.forks}</it.forks>
     <start-class>network.superblock.slot.SlotServiceApplication</start-class>
   </properties>
 

@@ -15,6 +15,7 @@
   <description>Admits cross-rollup transactions, ranks them and offers them to the publisher.</description>
 
   <properties>
+    <it.forks>${long.module.forks}</it.forks>
     <start-class>network.superblock.xtqueue.XtQueueApplication</start-class>
   </properties>
 

@@ -15,6 +15,10 @@
   <name>Superblock :: ethereum-clients</name>
   <description>How we talk to Ethereum nodes: JSON-RPC, the Engine API and L1.</description>
 
+  <properties>
+    <it.forks>${long.module.forks}</it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

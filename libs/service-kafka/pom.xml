@@ -15,6 +15,10 @@
   <name>Superblock :: service-kafka</name>
   <description>How a service reads and writes signed records in Kafka.</description>
 
+  <properties>
+    <it.forks>${long.module.forks}</it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

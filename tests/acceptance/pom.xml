@@ -71,13 +71,6 @@
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>simulator</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>network.superblock</groupId>
       <artifactId>model</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -157,6 +150,20 @@
               <executable>npm</executable>
               <commandlineArgs>ci --ignore-scripts --no-audit --no-fund --loglevel=error</commandlineArgs>
               <workingDirectory>${project.basedir}/src/test/wallets</workingDirectory>
+              <skip>${skipTests}</skip>
+            </configuration>
+          </execution>
+          <!-- The module sdk skips its build if -Dtest names a test. -->
+          <execution>
+            <id>sdk-build</id>
+            <phase>${acceptance.phase}</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <commandlineArgs>-ec "[ -d node_modules ] || npm ci --loglevel=error; npm run --silent build"</commandlineArgs>
+              <workingDirectory>${project.basedir}/../../sdk/typescript</workingDirectory>
               <skip>${skipTests}</skip>
             </configuration>
           </execution>

@@ -18,7 +18,11 @@
   <properties>
     <!-- These tests only compute, so the optimizing compiler pays off. With its usual limits on inlining, it
          would take as much processor time as the tests themselves. -->
-    <test.jit.flags>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500</test.jit.flags>
+    <test.jit.flags>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 ${low.priority.flags}</test.jit.flags>
+    <!-- They run beside the whole networks, so their threads get the lowest priority, as with nice. -->
+    <low.priority.flags>
+      -XX:-PrintWarnings -XX:ThreadPriorityPolicy=1 -XX:JavaPriority5_To_OSPriority=19 -XX:CompilerThreadPriority=19
+    </low.priority.flags>
   </properties>
 
   <dependencies>

@@ -1,6 +1,5 @@
 package network.superblock.acceptance;
 
-import static network.superblock.acceptance.Handbook.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -22,13 +21,10 @@ public final class SdkScripts {
 
   private final Path folder;
 
-  /** Copies the scripts into {@code folder}, and builds this checkout's SDK. */
-  public SdkScripts(Path scripts, Path folder) throws IOException, InterruptedException {
+  /** Copies the scripts into {@code folder}. Maven has built this checkout's SDK. */
+  public SdkScripts(Path scripts, Path folder) throws IOException {
     this.folder = folder;
     FileSystemUtils.copyRecursively(scripts, folder);
-    run(
-        new ProcessBuilder("bash", "-ec", "[ -d node_modules ] || npm ci; npm run --silent build")
-            .directory(ROOT.resolve("sdk/typescript").toFile()));
   }
 
   /** Runs shell commands, which must succeed. They find the checkout in {@code SUPERBLOCK}. */
@@ -37,11 +33,7 @@ public final class SdkScripts {
     var shell = new ProcessBuilder("bash", "-ec", INSTALL + commands);
     shell.environment().put("SUPERBLOCK", checkout.toString());
     variables.forEach((name, value) -> shell.environment().put(name, String.valueOf(value)));
-    run(shell.directory(folder.toFile()));
-  }
-
-  private void run(ProcessBuilder command) throws IOException, InterruptedException {
-    run(command, folder.resolve("script.log"));
+    run(shell.directory(folder.toFile()), folder.resolve("script.log"));
   }
 
   /** Runs a command, which must succeed, and returns the output that it has written to a log. */

@@ -86,11 +86,27 @@ public final class FirstApp implements AutoCloseable {
     if (!INSTALLED.contains(checkout)) {
       DataDirectory.delete(Files.createDirectories(app.folder));
       Files.createDirectories(app.folder);
-      app.run(app.command("cp -R").replace("$SUPERBLOCK/examples", checkout + "/examples"));
+      app.run(
+          app.command("cp -R")
+              .replace("$SUPERBLOCK/examples", checkout + "/examples")
+              .replace("$SUPERBLOCK/sdk/typescript", app.copyOfTheSdk().toString()));
       INSTALLED.add(checkout);
     }
     assertThat(app.run(app.command("npm run deploy"))).contains(app.blocks(PAGE, "text").getLast());
     return app;
+  }
+
+  /** Copies the SDK's sources, because their installation would disturb tests that use the SDK. */
+  private Path copyOfTheSdk() throws Exception {
+    var copy = OUTPUT.resolve("checkout");
+    run(
+        """
+        rm -rf '%1$s'; mkdir -p '%1$s/sdk/typescript'
+        ln -s "$SUPERBLOCK"/{contracts,docs,libs} '%1$s'
+        tar -c -C "$SUPERBLOCK/sdk/typescript" --exclude node_modules --exclude dist . | tar -x -C '%1$s/sdk/typescript'
+        """
+            .formatted(copy));
+    return copy.resolve("sdk/typescript");
   }
 
   /** Returns the page's block of commands that begins with these words. */
