@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import network.superblock.clients.execution.AccountProof;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.BuildResult.Built;
@@ -237,12 +238,33 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public List<Bytes> receipts(Payload executed) {
-    return Hex.bytesList(rpc.call("debug_getRawReceipts", executed.hash().toString()));
+    return onceWritten(
+        executed,
+        () -> {
+          var receipts = rpc.receipts(executed.hash().toString());
+          if (receipts.size() != executed.block().transactions().size()) {
+            throw JsonRpcException.refused("no receipts for block " + executed.header().ref());
+          }
+          return receipts;
+        });
   }
 
   @Override
   public AccountProof prove(Payload executed, Address account, List<Hash32> slots) {
-    return rpc.prove(executed.hash(), account, slots);
+    return onceWritten(executed, () -> rpc.prove(executed.hash(), account, slots));
+  }
+
+  /**
+   * Reads from an executed block. geth reports a block as valid before it has written it, and a
+   * repeated {@code newPayload} waits for that write.
+   */
+  private <T> T onceWritten(Payload executed, Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (JsonRpcException _) {
+      var _ = execute(executed);
+      return read.get();
+    }
   }
 
   @Override
@@ -262,7 +284,10 @@ public final class GethClient implements ExecutionClient {
     return StateAccesses.footprints(
         built.block(),
         ignored,
-        options -> rpc.traceBlock("debug_traceBlockByHash", built.hash().toString(), options));
+        options ->
+            onceWritten(
+                built,
+                () -> rpc.traceBlock("debug_traceBlockByHash", built.hash().toString(), options)));
   }
 
   @Override

@@ -467,8 +467,8 @@ public final class OpClient implements ExecutionClient {
   @Override
   public List<Bytes> receipts(Payload executed) {
     return Stream.<Supplier<List<Bytes>>>of(
-            () -> geth.receipts(executed),
-            () -> Hex.bytesList(rpc.call("debug_getRawReceipts", PENDING)),
+            () -> rpc.receipts(executed.hash().toString()),
+            () -> rpc.receipts(PENDING),
             () -> tracer(executed).receipts())
         .map(OpClient::noneIfRefused)
         .filter(receipts -> OrderedRoot.of(receipts).equals(executed.header().receiptsRoot()))
@@ -502,7 +502,7 @@ public final class OpClient implements ExecutionClient {
       return known.proof();
     }
     try {
-      return geth.prove(executed, account, slots);
+      return rpc.prove(executed.hash(), account, slots);
     } catch (JsonRpcException byHash) {
       var proof = rpc.prove(PENDING, account, slots);
       if (!proof.isOf(executed.header())) {

@@ -203,6 +203,11 @@ public final class EthereumRpc {
         .toList();
   }
 
+  /** Returns the encoded receipts of a block that is given as a hash or a tag. */
+  public List<Bytes> receipts(String block) {
+    return Hex.bytesList(call("debug_getRawReceipts", block));
+  }
+
   /** Proves an account and some of its storage slots in a block's state (EIP-1186). */
   public AccountProof prove(Hash32 block, Address account, List<Hash32> slots) {
     return prove(block.toString(), account, slots);

@@ -1,5 +1,6 @@
 package network.superblock.clients.execution.geth;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.clients.execution.TestClient.ALICE;
 import static network.superblock.clients.execution.TestClient.BOB;
 import static network.superblock.clients.execution.TestClient.CAROL;
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
@@ -23,12 +25,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.ExecutionClientContract;
 import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.PayloadStatus;
 import network.superblock.clients.execution.PayloadStatus.Invalid;
 import network.superblock.clients.execution.PayloadStatus.Valid;
 import network.superblock.clients.execution.PoolTransaction;
@@ -55,6 +59,11 @@ import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
+import okhttp3.Interceptor;
+import okhttp3.MediaType;
+import okhttp3.RequestBody;
+import okhttp3.Response;
+import okio.Buffer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,6 +100,45 @@ class GethClientIT extends ExecutionClientContract {
     started.add(geth);
     var client = new GethClient(engine(geth, token(geth)), rpc(geth), CHAIN);
     return new TestClient(client, geth.node(), geth::close);
+  }
+
+  @Test
+  void anExecutedBlockIsReadOnlyOnceGethHasWrittenIt() {
+    var write = new DeferredWrite();
+    var slow =
+        new GethClient(
+            new JsonRpcClient(
+                geth().engine(), TIMEOUT, 1 << 20, CallGuard.NONE, write, token(geth())),
+            TestNodes.client(geth().node().rpc(), write, TIMEOUT),
+            CHAIN);
+    var payload = build(List.of(node.call(ALICE, BOB.address(), Bytes.EMPTY)));
+    assertThat(slow.execute(payload)).isEqualTo(new PayloadStatus.Valid());
+
+    write.isPending = true;
+    assertThat(slow.receipts(payload)).hasSize(1);
+    write.isPending = true;
+    assertThat(slow.prove(payload, ALICE.address(), List.of()).account()).isNotEmpty();
+    write.isPending = true;
+    assertThat(slow.footprints(payload, Set.of())).hasSize(1);
+  }
+
+  /**
+   * Lets geth know no block by its hash, until the next {@code newPayload} has awaited its write.
+   */
+  private static final class DeferredWrite implements Interceptor {
+    boolean isPending;
+
+    @Override
+    public Response intercept(Chain chain) throws IOException {
+      var body = new Buffer();
+      requireNonNull(chain.request().body()).writeTo(body);
+      var call = body.readUtf8();
+      isPending &= !call.contains("engine_newPayload");
+      var sent =
+          isPending ? call.replaceAll("0x\\p{XDigit}{64}\"", "0x" + "1".repeat(64) + '"') : call;
+      var json = RequestBody.create(sent, MediaType.get("application/json"));
+      return chain.proceed(chain.request().newBuilder().post(json).build());
+    }
   }
 
   /** The one behind {@link #client}: the contract starts more. */
