@@ -76,7 +76,7 @@ public final class AdmissionBatcher implements AutoCloseable {
 
   /**
    * Queues an xT durably, or returns why it was rejected. Fails if too many requests are pending or
-   * Postgres does not respond. The xT may then be queued or not, and resubmitting is safe.
+   * Postgres does not respond. The xT may then be queued or not, and posting it again is safe.
    */
   public Mono<AdmissionResult> submit(XtOrigin origin, XtSubmission submission) {
     return Mono.defer(() -> refusalForLoad(submission, origin))
@@ -174,7 +174,7 @@ public final class AdmissionBatcher implements AutoCloseable {
   }
 
   private void result(PendingAdmission waiting, AdmissionResult admission) {
-    if (admission instanceof AdmissionResult.Queued(var xt, _)) {
+    if (admission instanceof AdmissionResult.Queued(var xt)) {
       tracer.admitted(xt, waiting.request().xt().receivedAt());
     }
     waiting.result().complete(admission);

@@ -1,6 +1,5 @@
 package network.superblock.xtqueue;
 
-import static java.util.Objects.requireNonNull;
 import static network.superblock.protocol.queue.StatusName.ABORTED;
 import static network.superblock.protocol.queue.StatusName.CANCELLED;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
@@ -16,7 +15,6 @@ import java.math.BigInteger;
 import java.util.List;
 import network.superblock.api.xt.SignedCancellation;
 import network.superblock.api.xt.StatusResponse;
-import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -28,6 +26,7 @@ import network.superblock.protocol.binding.CancellationSignature;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
@@ -120,14 +119,10 @@ class BindingIT {
     scene.submit(swap.xt);
     assertKnown(client, swap.signedAgain());
 
-    for (var again : List.of(swap.signedAgain(), swap.xt)) {
-      publisher.awaitStart(id);
-      publisher.votesAgainst(id, B);
-      scene.awaitStatus(id, ABORTED);
-      scene.nextSlot();
-      assertThat(requireNonNull(client.xts().submit(XtSubmission.of(again)).getBody()).xtId())
-          .isEqualTo(id);
-    }
+    publisher.awaitStart(id);
+    publisher.votesAgainst(id, B);
+    scene.awaitStatus(id, ABORTED);
+    assertStaysOut(swap, ABORTED);
   }
 
   @Test
@@ -144,11 +139,11 @@ class BindingIT {
     assertThat(client.xts().get(swap.xt.id()).status()).isEqualTo(QUEUED);
 
     assertThat(cancel(swap, swap.alice).status()).isEqualTo(CANCELLED);
-    assertStaysOut(swap);
+    assertStaysOut(swap, CANCELLED);
   }
 
   @Test
-  void aSignerCancelsAnAbortedXtSoThatNobodySendsItAgain() {
+  void cancellingAnAbortedXtChangesNothing() {
     var swap = new Swap(3, B);
     scene.submit(swap.xt);
     publisher.awaitStart(swap.xt.id());
@@ -156,7 +151,7 @@ class BindingIT {
     scene.awaitStatus(swap.xt.id(), ABORTED);
 
     assertThat(httpStatusOfCancellation(swap, swap.alice)).isEqualTo(200);
-    assertStaysOut(swap);
+    assertStaysOut(swap, ABORTED);
   }
 
   @Test
@@ -170,12 +165,12 @@ class BindingIT {
     publisher.timeOut();
 
     scene.awaitStatus(swap.xt.id(), CANCELLED);
-    assertStaysOut(swap);
+    assertStaysOut(swap, CANCELLED);
   }
 
-  private void assertStaysOut(Swap swap) {
+  private void assertStaysOut(Swap swap, StatusName end) {
     for (var again : List.of(swap.xt, swap.signedAgain())) {
-      assertRefused(() -> client.submit(again), 409, "cancelled");
+      assertThat(assertKnown(client, again)).isEqualTo(new StatusResponse(swap.xt.id(), end));
     }
   }
 

@@ -70,7 +70,7 @@ class CancellationIT {
       service.awaitReady();
       await().atMost(TIMEOUT).until(() -> ifFound(() -> client.xts().get(brief.id())).isEmpty());
 
-      assertRefused(() -> client.submit(lasting), 409, "cancelled");
+      assertThat(QueueAssertions.assertKnown(client, lasting).status()).isEqualTo(CANCELLED);
       assertRefused(() -> client.submit(brief), 422, "bad-deadline");
     }
   }

@@ -154,7 +154,7 @@ class MempoolIT {
 
     assertThat(timeline(client, first.id())).isEqualTo("QUEUED REPLACED");
     assertThat(client.xts().get(first.id()).replacedBy()).isEqualTo(second);
-    assertRefused(first, 409, "cancelled");
+    assertThat(QueueAssertions.assertKnown(client, first).status()).isEqualTo(StatusName.REPLACED);
   }
 
   @Test
@@ -166,11 +166,11 @@ class MempoolIT {
     var failing = xt(1);
 
     scene.awaitAbort(submit(failing));
-    scene.awaitAbort(submit(failing));
+    QueueAssertions.assertKnown(client, failing);
     assertThat(scene.reputationOf(wallet)).isEqualTo(4 * GAS);
 
     onB = PASSES;
-    for (var tip : List.of(GWEI, 2 * GWEI)) {
+    for (var tip : List.of(GWEI + 1, 2 * GWEI)) {
       assertThat(client.xts().get(submit(xt(1, tip))).covered()).isTrue();
     }
     assertThat(client.xts().get(submit(xt(1, 4 * GWEI))).covered()).isFalse();

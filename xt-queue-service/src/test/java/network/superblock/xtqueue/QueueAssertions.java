@@ -27,7 +27,7 @@ final class QueueAssertions {
     return xt.id();
   }
 
-  /** Submits an xT, and checks that it was under way or committed already. */
+  /** Submits an xT, and checks that the queue had it already. */
   static StatusResponse assertKnown(SuperblockClient client, XtRequest xt) {
     var response = client.xts().submit(XtSubmission.of(xt));
     assertThat(response.getStatusCode().value()).isEqualTo(200);

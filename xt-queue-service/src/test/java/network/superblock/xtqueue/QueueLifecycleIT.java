@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.Hash32;
 import network.superblock.messages.Role;
@@ -169,7 +170,7 @@ class QueueLifecycleIT {
   }
 
   @Test
-  void anAbortedXtMayBeSentAgainAndRunsInTheSameSlot() {
+  void anAbortedXtNeverRunsAgain() {
     var request = new Wallet(181).xt(Wallet.A, B);
     var xt = request.id();
     scene.submit(request);
@@ -177,12 +178,14 @@ class QueueLifecycleIT {
     publisher.votesAgainst(xt, B);
     scene.awaitStatus(xt, ABORTED);
 
-    scene.submit(request);
-    scene.settle(xt);
+    assertThat(assertKnown(client, request).status()).isEqualTo(ABORTED);
+    var waited = scene.service.raw().post("/api/v1/xts?wait=COMMITTED", XtSubmission.of(request));
+    scene.nextSlot();
 
-    assertThat(timeline(client, xt))
-        .isEqualTo("QUEUED STARTED ABORTED QUEUED STARTED COMMITTED INCLUDED SETTLED");
-    assertKnown(client, request);
+    assertThat(waited.status()).isEqualTo(200);
+    assertThat(waited.json().path("status").asString()).isEqualTo("ABORTED");
+    assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED ABORTED");
+    assertThat(publisher.startsOf(xt)).isEqualTo(1);
   }
 
   @ParameterizedTest

@@ -2,7 +2,6 @@ package network.superblock.xtqueue;
 
 import static network.superblock.protocol.queue.StatusName.CANCELLED;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
-import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.QueueAssertions.assertKnown;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
@@ -50,7 +49,7 @@ class QueueViewIT {
         .isEqualTo(200);
     assertThat(timeline(client, xt.id())).isEqualTo("QUEUED");
     scene.cancel(xt.id());
-    assertRefused(() -> client.submit(xt), 409, "cancelled");
+    assertThat(assertKnown(client, xt).status()).isEqualTo(CANCELLED);
     assertThat(timeline(client, xt.id())).isEqualTo("QUEUED CANCELLED");
   }
 

@@ -34,7 +34,6 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.block.LegResult;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.queue.StatusName;
 import network.superblock.testkit.PostgresAdmin;
 import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.RunningService;
@@ -117,11 +116,6 @@ class ResultsIT {
     var request = new Wallet(40).xt(A, B);
     var xt = assertQueued(client, request);
     publisher.awaitStart(xt);
-    publisher.votesAgainst(xt, A);
-    awaitStatus(client, xt, StatusName.ABORTED);
-    // The log does not say that the user has submitted it again.
-    assertQueued(client, request);
-    publisher.awaitStart(xt);
     candidate(A, publisher.instanceOf(xt), 1, xt, 11);
     candidate(B, publisher.instanceOf(xt), 1, xt, 21);
     publisher.votesFor(xt);
@@ -135,7 +129,7 @@ class ResultsIT {
 
     assertThat(rawReport(xt).status()).isEqualTo(200);
     awaitStatus(client, xt, INCLUDED);
-    assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED ABORTED STARTED COMMITTED INCLUDED");
+    assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED COMMITTED INCLUDED");
     assertThat(client.xts().get(xt).results()).isEqualTo(results(11, 21));
   }
 

@@ -229,17 +229,13 @@ class SearchIT {
   }
 
   @Test
-  void anAbortShowsOnlyTheFunctionThatFailedAndNothingOnceTheXtIsSentAgain() {
+  void anAbortShowsOnlyTheFunctionThatFailed() {
     var wallet = new Wallet(907);
     var xt = threeCalls(wallet);
     abort(xt, A, 1);
     assertThat(calls(xt.id()))
         .containsExactly(
             call(wallet, xt, 0, 1, ", 'to': '%s', 'selector': '0x12345678'".formatted(APP)));
-
-    scene.submit(xt);
-
-    assertThat(calls(xt.id())).isEmpty();
   }
 
   @Test

@@ -7,14 +7,10 @@ import network.superblock.xtqueue.domain.mempool.AdmissionRefusal;
 /** The queue's response to a submission. */
 public sealed interface AdmissionResult {
 
-  /**
-   * The xT is in the queue, durably.
-   *
-   * @param isResent whether it was in the queue before, and failed
-   */
-  record Queued(XtId xt, boolean isResent) implements AdmissionResult {}
+  /** The xT is in the queue, durably. */
+  record Queued(XtId xt) implements AdmissionResult {}
 
-  /** The xT is under way or committed already. */
+  /** The queue has the xT already. If it has failed, it never runs again. */
   record AlreadyKnown(XtId xt, StatusName status) implements AdmissionResult {}
 
   /** The queue rejects the xT, with a human-readable detail. */

@@ -33,8 +33,7 @@ public final class BatchAdmission {
   public record Request(Passed xt, XtOrigin origin, AccountStates accounts) {}
 
   /** An xT already in the database. It is matched by its binding, so signatures may differ. */
-  public record KnownXt(
-      Hash32 binding, XtId id, StatusName status, boolean failed, boolean cancelled) {}
+  public record KnownXt(Hash32 binding, XtId id, StatusName status) {}
 
   /** An xT that enters the queue. */
   public record NewXt(
@@ -77,11 +76,7 @@ public final class BatchAdmission {
   public AdmissionResult admit(Request request) {
     var xt = request.xt();
     var before = known.get(xt.binding().hash());
-    if (before != null && before.cancelled() && before.failed()) {
-      return new Refused(
-          AdmissionRefusal.CANCELLED, "xT " + before.id() + " was cancelled or replaced");
-    }
-    if (before != null && !before.failed()) {
+    if (before != null) {
       return new AdmissionResult.AlreadyKnown(before.id(), before.status());
     }
     if (stored.paused()) {
@@ -96,15 +91,12 @@ public final class BatchAdmission {
           AdmissionRefusal.PAIR_SUSPENDED,
           "Chains " + pair.get() + " are suspended until both admins resume the pair");
     }
-    var id = before == null ? xt.id() : before.id();
-    // A resubmitted xT does not affect its signers' reputation, because anyone can copy a failed xT
-    // from Kafka and submit it again.
-    var isResent = before != null;
-    var signed = xt.signed(isResent ? List.of() : request.origin().ownersOf(xt));
+    var id = xt.id();
+    var signed = xt.signed(request.origin().ownersOf(xt));
     var now = xt.receivedAt();
     var hasReputation = stored.reputations().covers(signed);
     var clearance = nonces.clear(id, xt.nonces(), hasReputation, request.accounts(), now, now);
-    var objection = objectionTo(request, isResent, clearance);
+    var objection = objectionTo(request, clearance);
     if (objection.isPresent()) {
       return new Refused(objection.get().reason(), objection.get().detail());
     }
@@ -112,7 +104,7 @@ public final class BatchAdmission {
       stored.reputations().stake(signed);
     }
     enter(id, request, clearance, stored.reputations().stakeOf(signed));
-    return new AdmissionResult.Queued(id, isResent);
+    return new AdmissionResult.Queued(id);
   }
 
   public List<NewXt> entered() {
@@ -123,12 +115,12 @@ public final class BatchAdmission {
     return replacements;
   }
 
-  private Optional<Objection> objectionTo(Request request, boolean isResent, Clearance clearance) {
+  private Optional<Objection> objectionTo(Request request, Clearance clearance) {
     var xt = request.xt();
     var objection =
         new AccountChecks(request.accounts())
             .objectionTo(xt.nonces())
-            .or(() -> nonces.objectionTo(xt.nonces(), request.accounts(), isResent));
+            .or(() -> nonces.objectionTo(xt.nonces(), request.accounts()));
     // An xT that replaces a waiting xT does not grow the queue, so it skips the capacity check.
     if (objection.isPresent() || !nonces.replacedBy(xt.nonces()).isEmpty()) {
       return objection;
@@ -149,7 +141,7 @@ public final class BatchAdmission {
   private void enter(XtId id, Request request, Clearance clearance, long stake) {
     var xt = request.xt();
     var binding = xt.binding().hash();
-    known.put(binding, new KnownXt(binding, id, StatusName.QUEUED, false, false));
+    known.put(binding, new KnownXt(binding, id, StatusName.QUEUED));
     xt.signers().forEach(signer -> waitingOfSigners.merge(signer, 1, Integer::sum));
     nonces.replacedBy(xt.nonces()).forEach(old -> replacements.add(new Replacement(old, id)));
 

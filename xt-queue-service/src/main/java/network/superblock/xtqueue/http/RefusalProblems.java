@@ -33,7 +33,6 @@ final class RefusalProblems {
       case TOO_MANY_TRANSACTIONS -> invalid(refusal, "Too many transactions for a chain");
       case UNBOUND -> invalid(refusal, "A transaction is not bound to this xT");
       case BAD_DEADLINE -> invalid(refusal, "The deadline is past or too far away");
-      case CANCELLED -> type(refusal, HttpStatus.CONFLICT, "The xT has been cancelled");
       case GAS_TOO_LOW -> invalid(refusal, "A gas limit is below the intrinsic gas");
       case GAS_TOO_HIGH -> invalid(refusal, "The gas limits of a leg are too high");
       case FEE_TOO_LOW -> invalid(refusal, "A fee cap is too low");

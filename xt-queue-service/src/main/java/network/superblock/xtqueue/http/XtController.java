@@ -94,9 +94,9 @@ class XtController implements DeclaresProblems {
   @Operation(
       summary = "Submit a cross-rollup transaction, as JSON or as an XTRequest",
       description =
-          "An xT that has ended without being committed may be submitted again, unless it was cancelled.")
+          "An xT runs at most once. Posting it again returns its status, even if it has failed.")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
-  @ApiResponse(responseCode = "200", description = "It is under way or committed already")
+  @ApiResponse(responseCode = "200", description = "The queue has it already, with this status")
   Mono<ResponseEntity<SubmissionReport>> submit(
       @RequestBody XtSubmission body,
       @Parameter(description = WAIT) @RequestParam(required = false) @Nullable StatusName wait,
@@ -111,7 +111,7 @@ class XtController implements DeclaresProblems {
                 .flatMap(result -> {
                   var response = toResponse(result);
                   var xt = requireNonNull(response.getBody()).xtId();
-                  var isNew = result.equals(new AdmissionResult.Queued(xt, false));
+                  var isNew = result instanceof AdmissionResult.Queued;
                   return feed.await(listener, xt, isNew, wait)
                       .filter(events -> !events.isEmpty())
                       .map(events -> new SubmissionReport(xt, events.getLast().status(), events))
@@ -140,7 +140,7 @@ class XtController implements DeclaresProblems {
   @PostMapping(consumes = "application/x-protobuf")
   @Operation(operationId = "submit")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
-  @ApiResponse(responseCode = "200", description = "It is under way or committed already")
+  @ApiResponse(responseCode = "200", description = "The queue has it already, with this status")
   Mono<ResponseEntity<SubmissionReport>> submitProtobuf(
       @RequestBody byte[] body,
       @Parameter(description = WAIT) @RequestParam(required = false) @Nullable StatusName wait,
@@ -235,7 +235,7 @@ class XtController implements DeclaresProblems {
 
   private static ResponseEntity<SubmissionReport> toResponse(AdmissionResult admission) {
     return switch (admission) {
-      case AdmissionResult.Queued(var xt, _) ->
+      case AdmissionResult.Queued(var xt) ->
           toResponse(HttpStatus.ACCEPTED, new SubmissionReport(xt, StatusName.QUEUED, null));
       case AdmissionResult.AlreadyKnown(var xt, var status) ->
           toResponse(HttpStatus.OK, new SubmissionReport(xt, status, null));

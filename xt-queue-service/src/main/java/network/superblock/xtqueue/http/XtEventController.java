@@ -63,9 +63,9 @@ class XtEventController {
   @GetMapping("/{xtId}/events")
   @Operation(
       operationId = "eventsOf",
-      summary = "Follow one xT from its last submission on",
+      summary = "Follow one xT from its admission on",
       description =
-          "The stream ends after an event with \"final\": true. Resume it after that event to see a rollback or a resubmission.")
+          "The stream ends after an event with \"final\": true. Resume it after that event to see a rollback.")
   Flux<ServerSentEvent<EventReport>> events(
       @PathVariable String xtId,
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {

@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
 @Component
 final class XtFeed {
 
-  /** A new event stream starts at the xT's latest submission, omitting earlier outcomes. */
+  /** A new event stream starts with the xT's admission. */
   static final long FROM_ADMISSION = -1;
 
   private final ReportRepository reader;
@@ -57,8 +57,7 @@ final class XtFeed {
   }
 
   /**
-   * Collects an xT's events since its last submission, until it reaches {@code goal} or ends, or
-   * the wait is over.
+   * Collects an xT's events until it reaches {@code goal} or ends, or the wait is over.
    *
    * @param isNew whether the queue first saw the xT after the listener started
    */

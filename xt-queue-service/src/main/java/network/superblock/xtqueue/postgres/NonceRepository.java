@@ -23,7 +23,7 @@ interface NonceRepository extends Repository<XtRow, Long> {
         FROM jsonb_to_recordset(:nonces) AS i(chain bigint, signer bytea, nonce bigint)) i, LATERAL (
         SELECT * FROM xt_nonce WHERE (chain, signer, nonce) = (i.chain, i.signer, i.nonce) LIMIT 1
       ) n, LATERAL (
-        SELECT id, status, offered_slot, covered, check_at, behind_gap, rank, resent
+        SELECT id, status, offered_slot, covered, check_at, behind_gap, rank
         FROM xt WHERE seq = n.xt LIMIT 1
       ) x
       """)

@@ -73,9 +73,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
   Mono<Void> saveOpenSlot(Slot slot, JsonRows chains);
 
   @Query(
-      "SELECT binding, id, status, cancelled, status IN "
-          + XtRow.FAILED
-          + " AS failed FROM xt"
+      "SELECT binding, id, status FROM xt"
           + " WHERE binding = ANY (ARRAY(SELECT jsonb_array_elements_text(:bindings)::bytea))")
   Flux<BatchAdmission.KnownXt> known(JsonRows bindings);
 
@@ -89,10 +87,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + XtRow.COLUMNS)
   Flux<XtRow> markReplaced(JsonRows replacements);
 
-  /**
-   * Inserts admitted xTs, and deducts the signer reputation reserved for them. A resubmitted xT
-   * reuses its row.
-   */
+  /** Inserts admitted xTs, and deducts the signer reputation reserved for them. */
   @Query(
       """
       WITH input AS (
@@ -107,12 +102,6 @@ interface QueueRepository extends Repository<XtRow, Long> {
         SELECT id, binding, request, chains, signers, rank, queued_at, expires_at, 'QUEUED', 0,
           covered, check_at, behind_gap, gas_limits, stake, owners, caller
         FROM input
-        ON CONFLICT (id) DO UPDATE SET
-          status = 'QUEUED', attempts = 0, caller = excluded.caller, owners = '{}', stake = 0,
-          rank = excluded.rank, queued_at = excluded.queued_at,
-          slot = NULL, sequence = NULL, reason = NULL, offered_slot = NULL, ended_at = NULL,
-          covered = excluded.covered, check_at = excluded.check_at,
-          behind_gap = excluded.behind_gap, resent = true
         RETURNING seq, id, chains, signers, rank, queued_at, covered, caller
       ), events AS (
         INSERT INTO event (xt, at, name, status, attempts)
@@ -120,15 +109,13 @@ interface QueueRepository extends Repository<XtRow, Long> {
       ), by_chain AS (
         INSERT INTO xt_chain SELECT l.chain, seq, l.mailbox
         FROM entered JOIN input USING (id), jsonb_populate_recordset(NULL::xt_chain, legs) l
-        ON CONFLICT DO NOTHING
       ), by_transaction AS (
         INSERT INTO xt_transaction
         SELECT seq, t.chain, t.index, t.hash, t.sender, t.recipient, t.selector, t.value
         FROM entered JOIN input USING (id),
           jsonb_populate_recordset(NULL::xt_transaction, transactions) t
-        ON CONFLICT DO NOTHING
       ), by_signer AS (
-        INSERT INTO xt_signer SELECT unnest(signers), seq FROM entered ON CONFLICT DO NOTHING
+        INSERT INTO xt_signer SELECT unnest(signers), seq FROM entered
       ), candidates AS (
         INSERT INTO candidate SELECT unnest(chains), covered, rank, seq, caller FROM entered
         WHERE covered IS NOT NULL

@@ -113,9 +113,9 @@ public final class QueueStore {
     this.lifecycle = new XtLifecycle();
   }
 
-  /** Returns whether an xT with this binding hash is under way or committed. It takes no lock. */
+  /** Returns whether the queue has an xT with this binding hash. It takes no lock. */
   public Mono<Boolean> holds(Hash32 binding) {
-    return rows.known(new JsonRows(List.of(binding))).filter(xt -> !xt.failed()).hasElements();
+    return rows.known(new JsonRows(List.of(binding))).hasElements();
   }
 
   /** Admits submitted xTs in one database transaction, and returns their results in order. */

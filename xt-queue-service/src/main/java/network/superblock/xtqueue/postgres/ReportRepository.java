@@ -164,7 +164,10 @@ public interface ReportRepository extends Repository<XtRow, Long> {
   @Query("SELECT pruned_event FROM queue")
   Mono<Long> lastPrunedEventId();
 
-  /** Lists an xT's events since it last entered the queue; none if the xT is not known. */
+  /**
+   * Lists an xT's events; none if it is not known. A history that an earlier release has stored may
+   * have several admissions, and only the last one tells how the xT has ended.
+   */
   @Query(
       """
       SELECT e.*, x.id AS xt_id FROM event e JOIN xt x ON x.seq = e.xt

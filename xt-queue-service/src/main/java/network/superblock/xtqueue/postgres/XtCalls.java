@@ -22,8 +22,8 @@ import reactor.core.publisher.Mono;
 
 /**
  * Decides which calls of an xT the API reveals. For an aborted xT it reveals only the failed call's
- * accounts and function, even after the deadline: anyone could resubmit the xT, and its arguments
- * may hold a token permit that is valid for longer.
+ * accounts and function, even after the deadline: its arguments may hold a token permit that is
+ * valid for longer.
  */
 @Component
 public final class XtCalls {

@@ -173,8 +173,7 @@ class XtRowMappers {
             ? new Clearance.HeldBack(
                 get(row, "check_at", Instant.class), get(row, "behind_gap", Boolean.class))
             : new Clearance.Ready(isCovered(row)),
-        get(row, "rank", Long.class),
-        get(row, "resent", Boolean.class));
+        get(row, "rank", Long.class));
   }
 
   private static NonceBook.Reserved reserved(Row row) {

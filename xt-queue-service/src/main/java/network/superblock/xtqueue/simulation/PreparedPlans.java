@@ -31,10 +31,7 @@ public final class PreparedPlans {
     byBinding.put(binding.hash(), messages);
   }
 
-  /**
-   * Returns the mailbox messages cached when the xT was prepared for signing. Evicts them, so a
-   * resubmitted xT is simulated again.
-   */
+  /** Returns the mailbox messages cached when the xT was prepared for signing. Evicts them. */
   public Optional<List<MailboxMessage>> take(Hash32 binding) {
     return Optional.ofNullable(byBinding.remove(binding));
   }

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  *     PUBLISHED} and {@code FINALIZED}
  * @param l1Transaction the L1 transaction that published its superblock; only in the statuses
  *     {@code PUBLISHED} and {@code FINALIZED}
- * @param hasEnded whether it has ended, so that only a settlement rollback or a new submission can
- *     still change the status
+ * @param hasEnded whether it has ended, so that only a settlement rollback can still change the
+ *     status
  * @param chains the rollups on which it has a leg
  * @param signers the senders of its transactions; each may cancel it
  * @param users the users whose orders it executes; absent if it has none, and until it has

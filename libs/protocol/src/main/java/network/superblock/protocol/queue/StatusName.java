@@ -18,7 +18,7 @@ public enum StatusName {
   CANCELLED,
   REPLACED;
 
-  /** Returns whether the xT status is terminal, barring a settlement rollback or resubmission. */
+  /** Returns whether the xT status is terminal, barring a settlement rollback. */
   public boolean hasEnded() {
     return switch (this) {
       case FINALIZED, BROKEN, ABORTED, EXPIRED, CANCELLED, REPLACED -> true;

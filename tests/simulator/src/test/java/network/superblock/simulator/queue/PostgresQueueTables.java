@@ -155,7 +155,7 @@ final class PostgresQueueTables implements QueueTables, AutoCloseable {
     var origin = new XtOrigin(caller, Optional.of(signers));
     assertThat(
             store.admit(List.of(new BatchAdmission.Request(passed, origin, AccountStates.UNKNOWN))))
-        .containsExactly(new AdmissionResult.Queued(xt.id(), false));
+        .containsExactly(new AdmissionResult.Queued(xt.id()));
   }
 
   @Override

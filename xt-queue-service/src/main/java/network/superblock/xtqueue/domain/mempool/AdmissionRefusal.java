@@ -40,7 +40,5 @@ public enum AdmissionRefusal {
   UNBOUND,
   /** The binding's deadline is past or more than an hour away. */
   BAD_DEADLINE,
-  /** A signer or an operator has cancelled the xT. */
-  CANCELLED,
   ADMISSION_PAUSED
 }

@@ -41,11 +41,7 @@ public final class NonceBook {
     COMMITTED
   }
 
-  /**
-   * A nonce held by an xT that has not failed.
-   *
-   * @param isResent whether the xT was resubmitted after it ended, which anyone can do
-   */
+  /** A nonce held by an xT that has not failed. */
   public record HeldNonce(
       Account account,
       long nonce,
@@ -54,8 +50,7 @@ public final class NonceBook {
       Wei gasCost,
       Stage stage,
       Clearance clearance,
-      long rank,
-      boolean isResent) {}
+      long rank) {}
 
   /** The number of an account's pending nonces held by xTs, and their maximum gas cost in wei. */
   public record Reserved(Account account, int nonces, BigInteger gasCost) {}
@@ -79,12 +74,11 @@ public final class NonceBook {
   }
 
   /** Checks an xT against the other xTs of its signers. */
-  public Optional<Objection> objectionTo(
-      List<NonceUse> uses, AccountStates accounts, boolean isResent) {
+  public Optional<Objection> objectionTo(List<NonceUse> uses, AccountStates accounts) {
     var freed = new HashMap<Account, BigInteger>();
     for (var use : uses) {
       var holder = holderOf(use.account(), use.nonce());
-      var objection = holder.flatMap(other -> objectionToReplacing(other, use, isResent));
+      var objection = holder.flatMap(other -> objectionToReplacing(other, use));
       if (objection.isPresent()) {
         return objection;
       }
@@ -112,13 +106,8 @@ public final class NonceBook {
                     .subtract(freed.getOrDefault(account, BigInteger.ZERO)));
   }
 
-  /**
-   * Returns why an xT may not replace the xT that holds the same nonce, or empty if it may. An xT
-   * resubmitted after a failure always loses such a conflict, because anyone could have resubmitted
-   * it.
-   */
-  private Optional<Objection> objectionToReplacing(
-      HeldNonce holder, NonceUse use, boolean isResent) {
+  /** Returns why an xT may not replace the xT that holds the same nonce, or empty if it may. */
+  private Optional<Objection> objectionToReplacing(HeldNonce holder, NonceUse use) {
     var nonce = "Nonce %d of %s".formatted(use.nonce(), use.account().text());
     var taken = Objection.of(AdmissionRefusal.NONCE_TAKEN, nonce + " belongs to xT " + holder.xt());
     return switch (stageOf(holder)) {
@@ -129,11 +118,8 @@ public final class NonceBook {
               AdmissionRefusal.NONCE_TOO_LOW,
               nonce + " is used by the committed xT " + holder.xt());
       case WAITING, OFFERED -> {
-        if (isResent) {
-          yield taken;
-        }
         var needed = tipToReplace(holder.tip());
-        yield holder.isResent() || use.tip().amount().compareTo(needed) >= 0
+        yield use.tip().amount().compareTo(needed) >= 0
             ? Optional.empty()
             : Objection.of(
                 AdmissionRefusal.REPLACEMENT_UNDERPRICED,
@@ -200,8 +186,7 @@ public final class NonceBook {
               use.gasCost(),
               Stage.ENTERING,
               clearance,
-              rank,
-              false);
+              rank);
       var earlier = held.put(new Nonce(use.account(), use.nonce()), holder);
       var before = reservedBy(use.account());
       var freed = earlier == null ? BigInteger.ZERO : earlier.gasCost().amount();

@@ -48,7 +48,7 @@ public final class OfferScheduler {
    * An xT that the scheduler has loaded for planning. The database marks it until the slot ends.
    *
    * @param owners the accounts whose reputation and penalties apply: its signers, or the user of a
-   *     relayed order. Empty for an aborted xT that was submitted again, which a stranger can do
+   *     relayed order. Empty if the relayer names no user
    * @param reputation the owners' reputation that is not reserved for xTs, in gas
    * @param queued false if the xT is running or its user has cancelled it
    */

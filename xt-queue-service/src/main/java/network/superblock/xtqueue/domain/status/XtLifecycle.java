@@ -60,8 +60,8 @@ public final class XtLifecycle {
     return switch (new When(status, event)) {
       case When(Queued s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
       case When(Cancelling s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
-      // An xT stored as aborted can still start: the user may have resubmitted it, and a restore of
-      // Postgres may have lost the resubmission.
+      // After a restore of Postgres, the log may replay an aborted xT that an earlier release has
+      // admitted again. The status must say what has really run.
       case When(Aborted _, StartedAs e) -> new Started(1, e.instance());
       case When(Queued s, CancellationRequested e) ->
           e.offered() ? new Cancelling(s.attempts()) : new Cancelled();

@@ -44,8 +44,7 @@ class NonceBookTest {
       long next,
       String result) {
     var ready = new Clearance.Ready(isFirstCovered);
-    var first =
-        new NonceBook.HeldNonce(ACCOUNT, 0, FIRST, Wei.ZERO, Wei.ZERO, stage, ready, 0, false);
+    var first = new NonceBook.HeldNonce(ACCOUNT, 0, FIRST, Wei.ZERO, Wei.ZERO, stage, ready, 0);
     var uses = List.of(new NonceUse(ACCOUNT, 1, Wei.ZERO, Wei.ZERO, Wei.ZERO));
     var accounts =
         new AccountStates(Map.of(), Map.of(ACCOUNT, new AccountStates.State(next, Wei.ZERO)));

@@ -118,10 +118,10 @@ class ReputationBookTest {
 
   @Test
   void anXtWithoutOwnersIsNotCoveredAndPaysNobody() {
-    var resent = next();
+    var ownerless = next();
 
-    assertThat(book.covers(resent)).isFalse();
-    commit(resent);
+    assertThat(book.covers(ownerless)).isFalse();
+    commit(ownerless);
     assertThat(book.changed()).isEmpty();
   }
 
