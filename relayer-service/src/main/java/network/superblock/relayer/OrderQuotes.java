@@ -149,14 +149,22 @@ public final class OrderQuotes {
               .flatMap(it -> refusalForProceeds(it, fee))
               .orElse(new RelayResult.WouldFail(fails.reason()));
       case Succeeds exact ->
-          new RelayResult.Quoted(
-              new OrderQuote(
-                  fee,
-                  terms.feeFor(order.chainId(), order.feeToken(), first.cost()),
-                  exact.returnData(),
-                  order.opensOnchain() ? refundFeeOf(order, simulation.calls().input(fee)) : null,
-                  exact.quote()));
+          simulation
+              .objectionTo(exact, fee)
+              .<RelayResult>map(RelayResult.WouldFail::new)
+              .orElseGet(() -> quoted(simulation.calls(), fee, first.cost(), exact));
     };
+  }
+
+  private RelayResult quoted(QuoteCalls calls, BigInteger fee, OrderCost cost, Succeeds exact) {
+    var order = calls.order();
+    return new RelayResult.Quoted(
+        new OrderQuote(
+            fee,
+            terms.feeFor(order.chainId(), order.feeToken(), cost),
+            exact.returnData(),
+            order.opensOnchain() ? refundFeeOf(order, calls.input(fee)) : null,
+            exact.quote()));
   }
 
   /** Returns the fee for a refund's highest gas limit, which leaves a margin for rising prices. */

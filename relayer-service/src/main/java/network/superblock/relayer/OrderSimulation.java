@@ -23,7 +23,12 @@ import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.TokenContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.ReasonText;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.scp.MessageChecks;
 import network.superblock.relayer.jsonrpc.OrderReads;
 import org.jspecify.annotations.Nullable;
 
@@ -52,20 +57,77 @@ record OrderSimulation(
    * The prediction for an order that would commit.
    *
    * @param proceeds the executor's balance of the fee token after the app's call, if it was read
+   * @param steps the calls that stand in for a signed order; none if {@code Orders} has run it
    * @param dependsOnFee whether the order could fail or return something else with another fee
    */
   record Succeeds(
       OrderCost cost,
       Bytes returnData,
       Optional<BigInteger> proceeds,
+      List<UnsignedCall> steps,
+      List<PreparedLeg> legs,
       boolean dependsOnFee,
       @Nullable XtQuote quote)
       implements Outcome {}
+
+  private record Run(List<UnsignedCall> calls, PreparedXt prepared) {}
 
   /** Simulates the order with a fee. The first run needs only a nominal one. */
   Outcome run(BigInteger fee) {
     // No step can read a balance of ether, and signed orders run as on-chain ones do.
     return order().opensOnchain() || involvesEther(order()) ? openAndFill(fee) : steps(fee);
+  }
+
+  /** Returns why an order must not be authorized, although it has succeeded with this fee. */
+  Optional<XtReason> objectionTo(Succeeds result, BigInteger fee) {
+    return missedMinimum(result, fee).or(() -> succeedsAlone(fee));
+  }
+
+  /**
+   * Objects to an on-chain order that anybody could fill with an ordinary transaction. A minimum on
+   * another rollup prevents that, because {@code Orders} itself then uses the mailbox.
+   */
+  private Optional<XtReason> succeedsAlone(BigInteger fee) {
+    var chain = order().chainId();
+    if (!order().opensOnchain()
+        || calls.hasRemoteMinimum()
+        || !reads.lastSucceeds(
+            chain, order().user(), openAndFill(fee, /* resetsAllowance= */ true))) {
+      return Optional.empty();
+    }
+    var detail =
+        MessageChecks.CAUGHT
+            + ", so anybody could fill the order outside an xT; give it a minimum on another rollup";
+    return Optional.of(failureOn(chain, detail, Bytes.EMPTY));
+  }
+
+  /** Returns a reason like the queue's for a failure that only the relayer has found. */
+  static XtReason failureOn(ChainId chain, String detail, Bytes revertData) {
+    var refusal = new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, detail);
+    return new XtReason(
+        XtReason.Kind.VOTED_DOWN,
+        ReasonText.of(new AbortReason.VotedDown(chain, refusal)),
+        List.of(chain),
+        refusal.cause(),
+        refusal.detail(),
+        null,
+        revertData.isEmpty() ? null : revertData,
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  private Optional<XtReason> missedMinimum(Succeeds result, BigInteger fee) {
+    return calls
+        .minimum()
+        .filter(_ -> !result.steps().isEmpty())
+        .map(minimum -> new MinimumCheck(calls, minimum, sender))
+        .flatMap(check ->
+            result.proceeds().isPresent()
+                ? check.objectionTo(result.proceeds().get().subtract(fee))
+                : check.objectionTo(result.steps(), result.legs(), this::simulateLegs));
   }
 
   static boolean involvesEther(UnsignedOrder order) {
@@ -76,13 +138,18 @@ record OrderSimulation(
     return calls.order();
   }
 
-  private Outcome openAndFill(BigInteger fee) {
+  private List<UnsignedCall> openAndFill(BigInteger fee, boolean resetsAllowance) {
     var deadline = now.plus(Duration.ofDays(1));
+    return calls.openAndFill(fee, deadline, sender, feeRecipient, resetsAllowance);
+  }
+
+  private Outcome openAndFill(BigInteger fee) {
     var prepared =
         simulate(
-            resets -> calls.openAndFill(fee, deadline, sender, feeRecipient, resets),
-            Optional.of(calls.contracts().orders())
-                .filter(_ -> !order().token().equals(Address.ZERO)));
+                resets -> openAndFill(fee, resets),
+                Optional.of(calls.contracts().orders())
+                    .filter(_ -> !order().token().equals(Address.ZERO)))
+            .prepared();
     if (!prepared.wouldCommit()) {
       return new Fails(requireNonNull(prepared.reason()));
     }
@@ -90,9 +157,14 @@ record OrderSimulation(
     var results = legs.getFirst().results().reversed();
     var fill = Stream.concat(Stream.of(lastAlone(legs.getFirst())), legs.stream().skip(1)).toList();
     return new Succeeds(
-        costOf(fill, order().opensOnchain() ? OrderGas.AFTER_FILL : gasOfSignedOrder()),
+        costOf(
+            fill,
+            order().opensOnchain() ? OrderGas.AFTER_FILL : gasOfSignedOrder(),
+            calls.hasRemoteMinimum() ? 0 : OrderGas.ELSEWHERE),
         bytesIn(results.getFirst().returnData()),
         Optional.empty(),
+        List.of(),
+        legs,
         order().proceedsToken() != null
             || (fee.signum() > 0 && taxOn(calls.input(fee)).signum() > 0),
         null);
@@ -124,13 +196,14 @@ record OrderSimulation(
   private Outcome steps(BigInteger fee) {
     // If the fee comes on top, transfer at least one unit, as some tokens revert on zero transfers.
     var taken = order().amount().max(calls.input(fee).min(BigInteger.ONE));
-    var prepared = steps(taken, order().data());
+    var run = steps(taken, order().data());
     // A tax makes the executor's step fail, but a user who calls the bridge may have more tokens.
-    var mayBeTaxed = !prepared.wouldCommit() || calls.isUsersOwn();
+    var mayBeTaxed = !run.prepared().wouldCommit() || calls.isUsersOwn();
     var lowered = mayBeTaxed ? loweredToWhatArrives(fee) : Optional.<Bytes>empty();
     if (lowered.isPresent()) {
-      prepared = steps(taken, lowered.get());
+      run = steps(taken, lowered.get());
     }
+    var prepared = run.prepared();
     if (!prepared.wouldCommit()) {
       return new Fails(requireNonNull(prepared.reason()));
     }
@@ -138,16 +211,18 @@ record OrderSimulation(
     var results = legs.getFirst().results().reversed();
     var hasProceeds = order().proceedsToken() != null;
     return new Succeeds(
-        costOf(legs, gasOfSignedOrder()),
+        costOf(legs, gasOfSignedOrder(), OrderGas.ELSEWHERE),
         results.get(hasProceeds ? 1 : 0).returnData(),
         Optional.of(results.getFirst().returnData())
             .filter(_ -> hasProceeds)
             .map(it -> wordAt(0, it)),
+        run.calls(),
+        legs,
         lowered.isPresent() && !hasProceeds,
         prepared.quote());
   }
 
-  private PreparedXt steps(BigInteger taken, Bytes data) {
+  private Run steps(BigInteger taken, Bytes data) {
     return simulate(
         resets -> calls.steps(taken, data, resets),
         Optional.of(order().app()).filter(_ -> calls.isUsersOwn()));
@@ -183,17 +258,20 @@ record OrderSimulation(
    * Simulates calls. If they fail, and the user has an allowance for {@code spender}, it simulates
    * them again with a reset of that allowance.
    */
-  private PreparedXt simulate(
-      Function<Boolean, List<UnsignedCall>> withReset, Optional<Address> spender) {
+  private Run simulate(Function<Boolean, List<UnsignedCall>> withReset, Optional<Address> spender) {
     // Ask the queue before reading any rollup, so that a refusal for overload is cheap.
-    var prepared = simulate(withReset.apply(false));
-    return prepared.wouldCommit() || spender.filter(this::hasAllowance).isEmpty()
-        ? prepared
+    var first = simulate(withReset.apply(false));
+    return first.prepared().wouldCommit() || spender.filter(this::hasAllowance).isEmpty()
+        ? first
         : simulate(withReset.apply(true));
   }
 
-  private PreparedXt simulate(List<UnsignedCall> steps) {
-    var xt = new UnsignedXt(List.of(new UnsignedLeg(order().chainId(), steps)), null, sender);
+  private Run simulate(List<UnsignedCall> steps) {
+    return new Run(steps, simulateLegs(List.of(new UnsignedLeg(order().chainId(), steps))));
+  }
+
+  private PreparedXt simulateLegs(List<UnsignedLeg> legs) {
+    var xt = new UnsignedXt(legs, null, sender);
     return network.xts().prepareFor(caller, /* checkFunds= */ false, xt);
   }
 
@@ -206,11 +284,11 @@ record OrderSimulation(
     return OrderGas.AT_HOME + requireNonNullElse(order().signatureGas(), 0L) * 3 / 2;
   }
 
-  private OrderCost costOf(List<PreparedLeg> legs, long atHome) {
+  private OrderCost costOf(List<PreparedLeg> legs, long atHome, long elsewhere) {
     var cost = OrderCost.of(legs);
     for (var leg : legs) {
       var isHome = leg.chainId().equals(order().chainId());
-      cost = cost.plus(leg, 0, isHome ? atHome : OrderGas.ELSEWHERE);
+      cost = cost.plus(leg, 0, isHome ? atHome : elsewhere);
     }
     return cost;
   }

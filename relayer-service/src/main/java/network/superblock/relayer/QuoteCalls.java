@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.contracts.AppContracts;
@@ -27,6 +28,16 @@ record QuoteCalls(UnsignedOrder order, AppContracts contracts) {
 
   boolean callsBridge() {
     return order.app().equals(contracts.bridge());
+  }
+
+  /** Returns the order's minimum; empty if it has none, or one of zero. */
+  Optional<UnsignedOrder.Minimum> minimum() {
+    return Optional.ofNullable(order.receive()).filter(it -> it.atLeast().signum() > 0);
+  }
+
+  /** Returns whether another rollup checks the order's minimum. */
+  boolean hasRemoteMinimum() {
+    return minimum().filter(it -> !it.chainId().equals(order.chainId())).isPresent();
   }
 
   Address executor() {
@@ -59,21 +70,26 @@ record QuoteCalls(UnsignedOrder order, AppContracts contracts) {
   }
 
   /**
-   * Returns the calls that open the order without a minimum, and then fill it.
+   * Returns the calls that open the order, and then fill it.
    *
    * @param filler sends the last call
    * @param relayer gets the fee
    */
   List<UnsignedCall> openAndFill(
       BigInteger fee, Instant deadline, Address filler, Address relayer, boolean resetsAllowance) {
+    var minimum =
+        minimum()
+            .orElse(
+                new UnsignedOrder.Minimum(
+                    order.chainId(), order.feeToken(), order.user(), BigInteger.ZERO));
     var inner =
         new OrdersContract.Order(
             order.app(),
             order.data(),
-            order.user(),
-            order.chainId(),
-            order.feeToken(),
-            BigInteger.ZERO,
+            minimum.receiver(),
+            minimum.chainId(),
+            minimum.token(),
+            minimum.atLeast(),
             relayer,
             fee,
             order.proceedsToken() != null);

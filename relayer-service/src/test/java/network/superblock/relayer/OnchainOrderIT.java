@@ -47,6 +47,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The relayer has a real Postgres, the real contracts on an anvil, and a scripted queue. */
 @Tag("acceptance")
@@ -72,6 +74,12 @@ class OnchainOrderIT {
   /** Has only {@code balanceOf}, and a {@code transfer} that credits 99 % and logs nothing. */
   private static final String TAXED_TOKEN =
       "0x6004358054366044146012575f5260205ff35b6064602435046024350301905500";
+
+  private static final String RETURNS_THE_ETHER = "0x5f5f5f5f34335af100";
+
+  private static final UnsignedOrder ON_CHAIN =
+      new UnsignedOrder(A, USER, Address.ZERO, AMOUNT, APP, Bytes.EMPTY, CONTRACTS.orders())
+          .asOnchain();
 
   private final String cleanChain = snapshot();
 
@@ -111,6 +119,7 @@ class OnchainOrderIT {
   @AfterEach
   void cleanUp() {
     revertTo(cleanChain);
+    NODE.call("anvil_setCode", APP.toString(), "0x00");
   }
 
   @Test
@@ -413,10 +422,7 @@ class OnchainOrderIT {
 
   @Test
   void theQuoteOfAnOnchainOrderRunsCallsThatWorkAndItsFeesPayForFillAndRefund() {
-    var quote =
-        quote(
-            new UnsignedOrder(A, USER, Address.ZERO, AMOUNT, APP, Bytes.EMPTY, CONTRACTS.orders())
-                .asOnchain());
+    var quote = quoteWhileTheAppNeedsAnXt();
     var calls = lastCalls();
     var opened = send(USER, calls.getFirst().input(), calls.getFirst().wei().amount());
     send(STRANGER, calls.getLast().input(), BigInteger.ZERO);
@@ -437,10 +443,7 @@ class OnchainOrderIT {
     NODE.call("anvil_setNextBlockBaseFeePerGas", "0x3e8");
     NODE.call("evm_mine");
 
-    var quote =
-        quote(
-            new UnsignedOrder(A, USER, Address.ZERO, AMOUNT, APP, Bytes.EMPTY, CONTRACTS.orders())
-                .asOnchain());
+    var quote = quoteWhileTheAppNeedsAnXt();
 
     assertThat(quote.refundFee()).isEqualTo(BigInteger.valueOf(2 * 1_000 * RefundCost.MAX_GAS));
   }
@@ -462,6 +465,26 @@ class OnchainOrderIT {
     var input = quote.fee().add(BigInteger.valueOf(1_000_000));
     var left = input.subtract(input.divide(BigInteger.valueOf(100))).subtract(quote.fee());
     assertThat(lastCalls().getLast().input()).isEqualTo(route(left));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0x00", RETURNS_THE_ETHER})
+  void anOrderThatSucceedsOutsideAnXtIsQuotedOnlyWithAMinimumOnAnotherRollup(String app) {
+    NODE.call("anvil_setCode", APP.toString(), app);
+
+    assertThat(relayer.quotes.quote("caller", ON_CHAIN).block())
+        .isInstanceOfSatisfying(
+            RelayResult.WouldFail.class,
+            it -> assertThat(it.reason().summary()).contains("outside an xT"));
+    var minimum = new UnsignedOrder.Minimum(B, TOKEN, USER, BigInteger.ONE);
+    assertThat(quote(ON_CHAIN.withReceive(minimum)).refundFee()).isNotNull();
+  }
+
+  private OrderQuote quoteWhileTheAppNeedsAnXt() {
+    NODE.call("anvil_setCode", APP.toString(), "0x5f5ffd");
+    var quote = quote(ON_CHAIN);
+    NODE.call("anvil_setCode", APP.toString(), "0x00");
+    return quote;
   }
 
   private static Bytes route(BigInteger amount) {

@@ -120,6 +120,8 @@ final class Abi {
           new DynamicStruct(
               typed(c.target(), c.token(), c.amount(), (long) c.amountAt(), c.data()));
       case Multicall3.Call c -> new DynamicStruct(typed(c.target(), c.allowsFailure(), c.data()));
+      case Multicall3.ValueCall c ->
+          new DynamicStruct(typed(c.target(), c.allowsFailure(), c.wei(), c.data()));
       case Multicall3.Result r -> new DynamicStruct(typed(r.succeeded(), r.data()));
       case Long number -> new Uint256(number);
       case BigInteger number -> new Uint256(number);

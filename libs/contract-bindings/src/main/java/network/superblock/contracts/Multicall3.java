@@ -1,5 +1,6 @@
 package network.superblock.contracts;
 
+import java.math.BigInteger;
 import java.util.List;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -15,6 +16,9 @@ public final class Multicall3 {
   /** One call of a batch. */
   public record Call(Address target, boolean allowsFailure, Bytes data) {}
 
+  /** One call of a batch, which sends ether. */
+  public record ValueCall(Address target, boolean allowsFailure, BigInteger wei, Bytes data) {}
+
   /** The return data or revert data of one call of a batch. */
   public record Result(boolean succeeded, Bytes data) {}
 
@@ -22,6 +26,12 @@ public final class Multicall3 {
 
   public static Bytes aggregate3(List<Call> calls) {
     return AGGREGATE3.concat(Abi.encode(calls));
+  }
+
+  /** Encodes a batch whose own value must be the sum of its calls' values. */
+  public static Bytes aggregate3Value(List<ValueCall> calls) {
+    return Abi.selector("aggregate3Value((address,bool,uint256,bytes)[])")
+        .concat(Abi.encode(calls));
   }
 
   /** Decodes the calldata of {@code aggregate3}. Returns no calls for other or malformed input. */

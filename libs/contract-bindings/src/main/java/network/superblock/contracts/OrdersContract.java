@@ -184,6 +184,11 @@ public final class OrdersContract {
     return ORDERS.query(AbiValues::address, "executorOf", user);
   }
 
+  /** Encodes the error with which an order reverts if it misses its minimum. */
+  public static Bytes receivedTooLittle(BigInteger received, BigInteger atLeast) {
+    return Abi.selector("ReceivedTooLittle(uint256,uint256)").concat(Abi.encode(received, atLeast));
+  }
+
   public static boolean isServe(Bytes input) {
     return ORDERS.isCallOf("serve", input);
   }

@@ -1,6 +1,7 @@
 package network.superblock.relayer.jsonrpc;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
 import static network.superblock.relayer.jsonrpc.RollupNodes.quantity;
 import static network.superblock.relayer.jsonrpc.TransactionJson.hex;
 
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.Multicall3;
 import network.superblock.contracts.OrdersContract;
@@ -26,6 +29,7 @@ import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.relayer.RelayerProperties;
 import network.superblock.relayer.domain.EscrowEvent.Escrow;
 import network.superblock.relayer.domain.EscrowedOrder;
@@ -51,6 +55,18 @@ public final class OrderReads {
 
   /** Bounds the gas of a token's transfer and two reads of a balance. */
   private static final long TRANSFER_GAS = 2_000_000;
+
+  /** Holds a copy of Multicall3's code during one call. */
+  private static final Address BATCH_CODE = Address.fromHex("ba7c".repeat(10));
+
+  /**
+   * Makes an account run a batch. The code accepts any call of another account, as a wallet accepts
+   * ether. It passes the account's own call to {@link #BATCH_CODE} with DELEGATECALL, and returns
+   * whether that has succeeded.
+   */
+  private static final String BATCH_RUNNER =
+      "0x333214600757005b365f5f375f5f365f73%s5af45f5260205ff3"
+          .formatted(BATCH_CODE.bytes().toHex());
 
   /** The parts of a block's header that the relayer uses. */
   public record Header(BlockRef block, Hash32 parent, Instant time, Wei baseFee) {
@@ -213,6 +229,37 @@ public final class OrderReads {
         .map(it -> List.of(it.getFirst().data(), it.getLast().data()))
         .filter(it -> it.stream().allMatch(word -> word.size() >= AbiWord.SIZE))
         .map(it -> balance.read(it.getLast()).subtract(balance.read(it.getFirst())));
+  }
+
+  /**
+   * Returns whether the last of these calls succeeds outside an xT, if one account sends them all.
+   * The earlier ones may fail.
+   */
+  public boolean lastSucceeds(ChainId chain, Address from, List<UnsignedCall> calls) {
+    var batch =
+        IntStream.range(0, calls.size())
+            .mapToObj(i ->
+                new Multicall3.ValueCall(
+                    requireNonNull(calls.get(i).to()),
+                    i < calls.size() - 1,
+                    calls.get(i).wei().amount(),
+                    calls.get(i).input()))
+            .toList();
+    var value =
+        batch.stream().map(Multicall3.ValueCall::wei).reduce(BigInteger.ZERO, BigInteger::add);
+    var call =
+        Map.of(
+            "from", from.toString(),
+            "to", from.toString(),
+            "value", "0x" + value.toString(16),
+            "data", Multicall3.aggregate3Value(batch).toString(),
+            "gas", hex(2 * LegBudget.GAS_LIMITS));
+    var overrides =
+        Map.of(
+            from.toString(), Map.of("code", BATCH_RUNNER),
+            BATCH_CODE.toString(), Map.of("code", Multicall3.code().toString()));
+    return bytes(nodes.call(chain, "eth_call", call, "latest", overrides))
+        .equals(AbiWord.of(1).bytes());
   }
 
   /** Runs a call, and returns empty if the node responds with an error that is not temporary. */

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *     from it; the zero address stands for ether
  * @param spender the version of {@code Orders} that will run the order
  * @param onchain true if the user will open the order with a transaction instead of signing it
+ * @param receive the minimum that the order will state. The quote fails if the order would miss it
+ *     now, so leave it out for a limit order
  */
 public record UnsignedOrder(
     ChainId chainId,
@@ -35,7 +37,26 @@ public record UnsignedOrder(
     @Nullable Long signatureGas,
     @Nullable Address proceedsToken,
     Address spender,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean onchain) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean onchain,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Minimum receive) {
+
+  /**
+   * The least that an order must pay its receiver.
+   *
+   * @param chainId the rollup on which the receiver's balance must grow
+   * @param token the token that the receiver must get; the zero address stands for ether
+   * @param receiver the account whose balance must grow
+   * @param atLeast by how much, in the token's smallest unit; zero turns the check off
+   */
+  public record Minimum(ChainId chainId, Address token, Address receiver, BigInteger atLeast) {
+
+    public Minimum {
+      SignedOrder.require("receive.chainId", chainId);
+      SignedOrder.require("receive.token", token);
+      SignedOrder.require("receive.receiver", receiver);
+      SignedOrder.require("receive.atLeast", atLeast);
+    }
+  }
 
   private static final int MAX_DATA = SignedOrder.MAX_BYTES - 65;
   private static final long MAX_SIGNATURE_GAS = 3_000_000;
@@ -54,6 +75,12 @@ public record UnsignedOrder(
     if (signatureGas != null && (signatureGas < 0 || signatureGas > MAX_SIGNATURE_GAS)) {
       throw new IllegalArgumentException("signatureGas must be from 0 to " + MAX_SIGNATURE_GAS);
     }
+    if (receive != null
+        && proceedsToken != null
+        && !(receive.chainId().equals(chainId) && receive.token().equals(proceedsToken))) {
+      throw new IllegalArgumentException(
+          "receive must name the order's own rollup and proceedsToken, which pays the fee");
+    }
   }
 
   /** Creates a request for an order with an ordinary signature and a fee on top of its amount. */
@@ -65,19 +92,55 @@ public record UnsignedOrder(
       Address app,
       Bytes data,
       Address spender) {
-    this(chainId, user, token, amount, app, data, null, null, spender, null);
+    this(chainId, user, token, amount, app, data, null, null, spender, null, null);
   }
 
   /** Returns the same request for this version of {@code Orders}. */
   public UnsignedOrder withSpender(Address other) {
     return new UnsignedOrder(
-        chainId, user, token, amount, app, data, signatureGas, proceedsToken, other, onchain);
+        chainId,
+        user,
+        token,
+        amount,
+        app,
+        data,
+        signatureGas,
+        proceedsToken,
+        other,
+        onchain,
+        receive);
   }
 
   /** Returns the same request for an order that the user will open on chain. */
   public UnsignedOrder asOnchain() {
     return new UnsignedOrder(
-        chainId, user, token, amount, app, data, signatureGas, proceedsToken, spender, true);
+        chainId,
+        user,
+        token,
+        amount,
+        app,
+        data,
+        signatureGas,
+        proceedsToken,
+        spender,
+        true,
+        receive);
+  }
+
+  /** Returns the same request for an order with this minimum. */
+  public UnsignedOrder withReceive(Minimum minimum) {
+    return new UnsignedOrder(
+        chainId,
+        user,
+        token,
+        amount,
+        app,
+        data,
+        signatureGas,
+        proceedsToken,
+        spender,
+        onchain,
+        minimum);
   }
 
   /** Returns whether the user will open the order on chain. */
