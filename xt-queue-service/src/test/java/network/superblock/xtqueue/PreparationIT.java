@@ -131,15 +131,17 @@ class PreparationIT {
     var bridge = BridgeContract.address(TestNetwork.MAILBOX);
     var oldest = AppContracts.all(TestNetwork.MAILBOX).getFirst();
     var approval = TokenContract.approve(bridge, BigInteger.TEN);
+    var tag = Bytes.fromHex("6170700300" + "8021".repeat(8));
     var onTheToken =
         List.of(
             UnsignedCall.of(from, token, approval),
             UnsignedCall.of(from, token, TokenContract.approve(Permit2.ADDRESS, BigInteger.TEN)),
             UnsignedCall.of(from, token, TokenContract.approve(token, BigInteger.TEN)),
             UnsignedCall.of(from, token, TokenContract.transfer(bridge, BigInteger.TEN)),
-            UnsignedCall.of(from, token, approval.concat(approval)),
+            UnsignedCall.of(from, token, approval.slice(0, approval.size() - 1)),
             new UnsignedCall(from, token, "1", approval, null, null, null),
-            UnsignedCall.of(from, token, TokenContract.approve(oldest.bridge(), BigInteger.TEN)));
+            UnsignedCall.of(from, token, TokenContract.approve(oldest.bridge(), BigInteger.TEN)),
+ UnsignedCall.of(from, token, approval.concat(tag)));
     var calls = request(onTheToken, onTheToken.getFirst());
     var unsafe = Stream.of(2, 3, 4, 5).map(index -> new TransactionPosition(A, index)).toList();
 

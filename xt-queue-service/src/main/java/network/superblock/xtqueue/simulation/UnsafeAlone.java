@@ -61,14 +61,15 @@ record UnsafeAlone(RollupMailboxes mailboxes) {
 
   /**
    * Returns whether a call only approves a version of the bridge, or Permit2. A bridge takes tokens
-   * only from its caller, and Permit2 only with their owner's consent.
+   * only from its caller, and Permit2 only with their owner's consent. A token ignores calldata
+   * after the arguments, such as the attribution tag of ERC-8021.
    */
   private boolean isHarmless(Call call, ChainId chain) {
     var data = call.data();
     if (call.to().isEmpty()
         || !call.authorizations().isEmpty()
         || !call.value().equals(Wei.ZERO)
-        || data.size() != APPROVE.size() + 2 * AbiWord.SIZE
+        || data.size() < APPROVE.size() + 2 * AbiWord.SIZE
         || !data.slice(0, APPROVE.size()).equals(APPROVE)) {
       return false;
     }

@@ -72,7 +72,7 @@ public record SimulateLegRequest(
     private boolean isTokenCall() {
       return to.isPresent()
           && value.equals(Wei.ZERO)
-          && data.size() == 68
+          && data.size() >= 68
           && TOKEN_SELECTORS.contains(data.slice(0, 4));
     }
   }
