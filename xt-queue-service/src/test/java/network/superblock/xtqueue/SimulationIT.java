@@ -255,6 +255,21 @@ class SimulationIT {
   }
 
   @Test
+  void aSequencerTellsUsersApartWithoutLearningTheirAddresses() {
+    var first = nameOnA("192.0.2.7");
+
+    assertThat(first).matches("[0-9a-f]{32}").isNotEqualTo(onB.lastUser());
+    assertThat(nameOnA("192.0.2.8")).isNotEqualTo(first);
+    assertThat(nameOnA("192.0.2.7")).isEqualTo(first);
+    assertThat(nameOnA("key shop")).isEqualTo("key shop");
+  }
+
+  private String nameOnA(String caller) {
+    scene.simulator.simulate(caller, Mono.just(wallet.xt(A, B))).block(TIMEOUT);
+    return onA.lastUser();
+  }
+
+  @Test
   void oneUserTakesNeitherAllCapacityNorThatOfTheQueue() {
     var xt = wallet.xt(A, B);
     var simulator = scene.simulator;
@@ -264,7 +279,6 @@ class SimulationIT {
       takeAllCapacityOf("127.0.0.1", held);
       assertRefused(() -> simulate(xt), 503, "overloaded");
       assertThat(simulator.simulate("10.0.0.7", Mono.just(xt)).block(TIMEOUT)).isNotNull();
-      assertThat(onA.lastUser()).isEqualTo("10.0.0.7");
 
       for (var hog = 0; hog < ApiLimits.SIMULATIONS_PER_CALLER; hog++) {
         takeAllCapacityOf("hog " + hog, held);

@@ -18,6 +18,7 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Sender;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.UntrustedText;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.jsonrpc.CallTrace;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.simulation.QueueToken;
@@ -56,6 +57,7 @@ final class SequencerClients {
   private final InstantSource clock;
   private final XtSimulator.Timeouts timeouts;
   private final Map<ChainId, CallGuard> guardsByChain = new ConcurrentHashMap<>();
+  private final UserPseudonyms pseudonyms = new UserPseudonyms();
   private final Map<Use, QueueToken> tokens = new ConcurrentHashMap<>();
 
   SequencerClients(
@@ -102,7 +104,7 @@ final class SequencerClients {
 
   /**
    * Creates a sequencer client whose headers carry the queue's authentication token and the
-   * requesting user's name, if any. All these clients share their connections.
+   * requesting user's pseudonym, if any. All these clients share their connections.
    */
   private JsonRpcClient client(ChainId chain, Requester requester, URI endpoint) {
     var use = new Use(chain, requester.purpose());
@@ -111,7 +113,8 @@ final class SequencerClients {
           var headers =
               call.request().headers().newBuilder().set(QueueToken.HEADER, token(use).header());
           if (requester.purpose() == SimulationPurpose.USER) {
-            headers.addUnsafeNonAscii(QueueToken.USER_HEADER, requester.name());
+            var user = CallerName.parse(requester.name());
+            headers.addUnsafeNonAscii(QueueToken.USER_HEADER, pseudonyms.nameAt(chain, user));
           }
           return call.proceed(call.request().newBuilder().headers(headers.build()).build());
         };
