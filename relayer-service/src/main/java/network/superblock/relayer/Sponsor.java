@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
 import network.superblock.api.xt.UnsignedXt;
@@ -322,7 +323,9 @@ final class Sponsor {
   /** Returns whether the simulation has refused a transaction that does not revert by itself. */
   private static boolean isQueuesOwn(XtReason reason) {
     var detail = requireNonNullElse(reason.detail(), "");
-    return detail.startsWith(MessageChecks.CAUGHT) || detail.startsWith(MessageChecks.LOST_PAYMENT);
+    return Stream.of(
+            MessageChecks.CAUGHT, MessageChecks.LOST_PAYMENT, MessageChecks.UNCHECKED_PAYMENT)
+        .anyMatch(detail::startsWith);
   }
 
   private static String revertMessage(Bytes data, ChainId chain) {

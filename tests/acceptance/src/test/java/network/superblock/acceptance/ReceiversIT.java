@@ -1,5 +1,8 @@
 package network.superblock.acceptance;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.SmartAccounts.call;
 import static network.superblock.acceptance.TestDevnet.A;
@@ -11,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
@@ -150,6 +154,19 @@ class ReceiversIT {
                 new Multicall3.Call(
                     BRIDGE, false, call("introduce(uint256,address)", B.value(), goods))));
     assertLost(relay(token.order(user, Multicall3.ADDRESS, buy)), executor, "the order's executor");
+  }
+
+  @Test
+  void aLegPaysNoMoreAccountsThanTheQueueChecks() {
+    // For each number from its input down to 1, this token logs a transfer to that number << 128.
+    var topic = Keccak256.hash(Bytes.of("Transfer(address,address,uint256)".getBytes(US_ASCII)));
+    var code = "60015f525f355b8060801b307f%s60205fa3600190038060065700".formatted(topic.bytes().toHex());
+    var payroll = token.deployCode(B, code);
+    LongFunction<UnsignedXt> paying =
+        accounts -> onB(UnsignedCall.of(owner.address(), payroll, AbiWord.of(accounts).bytes()));
+
+    assertThat(console.xts().prepare(paying.apply(128)).wouldCommit()).isTrue();
+    assertThat(prepare(paying.apply(129)).summary()).contains("at most 128 accounts");
   }
 
   /** A token refuses this receiver when it arrives, and the queue refuses a plain transfer. */

@@ -215,12 +215,16 @@ public final class BundleSimulator {
       var it = responses.get(leg.position());
       completed.set(
           leg.position(),
-          new SimulatedLeg(
-              it.result(),
-              it.transactions(),
-              it.traced(),
-              it.logs(),
-              leg.payments().payees(second.code())));
+          leg.payments()
+              .objection()
+              .map(LegSimulator::refused)
+              .orElseGet(() ->
+                  new SimulatedLeg(
+                      it.result(),
+                      it.transactions(),
+                      it.traced(),
+                      it.logs(),
+                      leg.payments().payees(second.code()))));
     }
     var caught =
         new SimulatedLeg(new SimulationResult.Failed(CaughtReverts.UNNAMED), List.of(), false);

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import network.superblock.clients.execution.ExecutedTransaction;
@@ -19,9 +20,11 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.ContractLog;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.Payees;
 import network.superblock.protocol.planning.Payees.Kind;
 import network.superblock.protocol.planning.Payees.Payee;
+import network.superblock.protocol.scp.MessageChecks;
 
 /**
  * Finds in a successful leg's logs which accounts keep ether or tokens, and says what those
@@ -70,7 +73,6 @@ final class LegPayments {
             .map(gain -> gain.getKey().holder())
             .filter(holder -> !senders.contains(holder))
             .distinct()
-            .limit(Payees.MAX)
             .toList();
   }
 
@@ -113,9 +115,19 @@ final class LegPayments {
     }
   }
 
+  /** Refuses a leg with more payees than the queue checks. Such a leg has no {@link #payees}. */
+  Optional<VoteRefusal> objection() {
+    return receivers.size() > Payees.MAX || executors.size() > Payees.MAX
+        ? MessageChecks.refusal(
+            VoteRefusal.Cause.EXECUTION_FAILED,
+            "%s: a leg may pay at most %d accounts; split it"
+                .formatted(MessageChecks.UNCHECKED_PAYMENT, Payees.MAX))
+        : Optional.empty();
+  }
+
   /** Returns the accounts whose code {@link #payees} needs. */
   List<Address> receivers() {
-    return receivers;
+    return objection().isEmpty() ? receivers : List.of();
   }
 
   /** Classifies the receivers, given the start of their code after the leg. */
@@ -130,7 +142,7 @@ final class LegPayments {
         receivers.stream()
             .map(it -> new Payee(it, kindOf(it, code.getOrDefault(it, Bytes.EMPTY), ownAccounts)))
             .toList(),
-        executors.stream().limit(Payees.MAX).map(it -> network.proxyOf(chain, it)).toList());
+        executors.stream().map(it -> network.proxyOf(chain, it)).toList());
   }
 
   private Kind kindOf(Address account, Bytes code, List<Address> ownAccounts) {

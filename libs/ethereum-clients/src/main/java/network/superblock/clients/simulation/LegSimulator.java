@@ -169,6 +169,9 @@ public final class LegSimulator {
       return Optional.of(new SimulatedLeg(new SimulationResult.Failed(refusal), List.of(), false));
     }
     var payments = new LegPayments(mailbox, calls.stream().skip(1).map(Call::sender).toList(), ran);
+    if (payments.objection().isPresent()) {
+      return payments.objection().map(LegSimulator::refused);
+    }
     return SecondRun.of(block, mailbox, calls, all, payments.receivers())
         .filter(second -> second.caughtIn().isEmpty())
         .map(second -> succeeded(result, ran, payments.payees(second.code()), false));
@@ -232,7 +235,11 @@ public final class LegSimulator {
           .orElseGet(() -> new SimulatedLeg(result, List.of(), true));
     }
     var payments = new LegPayments(mailbox, senders, executed);
-    return succeeded(result, executed, payments.payees(codeOf(payments.receivers())), true);
+    return payments
+        .objection()
+        .map(LegSimulator::refused)
+        .orElseGet(
+            () -> succeeded(result, executed, payments.payees(codeOf(payments.receivers())), true));
   }
 
   /** Returns the start of the accounts' code after the traced transactions. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.ExecutedTransaction;
@@ -87,9 +88,27 @@ class LegPaymentsTest {
         .containsExactly(new Payee(USER, Kind.WITHOUT_CODE));
   }
 
+  @Test
+  void aLegWithMorePayeesThanTheQueueChecksIsRefused() {
+    assertThat(payroll(Payees.MAX).objection()).isEmpty();
+    assertThat(payroll(Payees.MAX).payees(Map.of()).paid()).hasSize(Payees.MAX);
+    assertThat(payroll(Payees.MAX + 1).objection().orElseThrow().detail()).contains("at most 128");
+  }
+
+  private static LegPayments payroll(int accounts) {
+    return paymentsOf(
+        IntStream.range(0, accounts)
+            .mapToObj(i -> ether(RELAYER, Address.fromHex("%040x".formatted(0x1000 + i))))
+            .toList());
+  }
+
   private static Payees payeesOf(ContractLog... logs) {
-    var leg = List.of(new Logged(List.of(logs)));
-    return new LegPayments(new MailboxView(CHAIN, MAILBOX), List.of(RELAYER), leg).payees(Map.of());
+    return paymentsOf(List.of(logs)).payees(Map.of());
+  }
+
+  private static LegPayments paymentsOf(List<ContractLog> logs) {
+    return new LegPayments(
+        new MailboxView(CHAIN, MAILBOX), List.of(RELAYER), List.of(new Logged(logs)));
   }
 
   private static ContractLog ether(Address from, Address to) {

@@ -36,6 +36,9 @@ public final class MessageChecks {
   /** The start of the error message for a leg that pays an account which can never spend it. */
   public static final String LOST_PAYMENT = "a payment would be lost";
 
+  /** The start of the error message for a leg that pays more accounts than the queue checks. */
+  public static final String UNCHECKED_PAYMENT = "a payment cannot be checked";
+
   private MessageChecks() {}
 
   /** Refuses a leg whose messages cannot reach its {@code peers}, the xT's other rollups. */
