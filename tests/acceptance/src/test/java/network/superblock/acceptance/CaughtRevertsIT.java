@@ -1,5 +1,7 @@
 package network.superblock.acceptance;
 
+import network.superblock.protocol.XtId;
+import java.util.function.LongFunction;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.SmartAccounts.call;
 import static network.superblock.acceptance.TestDevnet.A;
@@ -142,6 +144,25 @@ class CaughtRevertsIT {
             LongStream.rangeClosed(1, 8)
                 .mapToObj(it -> new Multicall3.Result(true, word(it)))
                 .toList());
+  }
+
+  @Test
+  void aReusedQuoteMustHaveTheGasForACallWhoseFailureIsCaught() {
+    // This code calls itself and ignores a failure. The inner call fills as many slots as it is told.
+    var hook = token.deployCode(B, "36604014601557365f5f375f5f60405f5f305af1005b5f355b808055600190038060185700");
+    LongFunction<UnsignedXt> filling =
+        slots -> UnsignedXt.of(A, UnsignedCall.of(owner.address(), ROUTER, call("post(uint256,address,bytes)", B.value(), hook, word(slots))));
+    var quote = requireNonNull(network.console().xts().prepare(filling.apply(20)).quote());
+
+    var starved = network.waitFor(submit(filling.apply(60).withQuote(quote)), StatusName.ABORTED);
+
+    assertThat(requireNonNull(starved.reason()).summary()).contains("gas limit is too low");
+    network.waitFor(submit(filling.apply(60)), INCLUDED);
+  }
+
+  private XtId submit(UnsignedXt calls) {
+    var console = network.console();
+    return console.submit(TestDevnet.signerOf(owner).sign(calls, console.xts().prepare(calls)));
   }
 
   private Bytes readAndPost(Address reader) {

@@ -89,7 +89,7 @@ public final class BundleSimulator {
     return block
         .runUntraced(calls)
         .flatMap(all ->
-            checked(block, calls, all, legs, read(round, legs, all.subList(ofDraft, all.size()))))
+            checked(block, round, calls, all, legs, read(round, legs, all.subList(ofDraft, all.size()))))
         .or(() -> traceIfAlone(block, round));
   }
 
@@ -179,6 +179,7 @@ public final class BundleSimulator {
    */
   private Optional<List<SimulatedLeg>> checked(
       BlockSimulation block,
+ BundleRound round,
       List<Call> calls,
       List<ExecutedTransaction> executed,
       List<PreparedLeg> legs,
@@ -203,8 +204,12 @@ public final class BundleSimulator {
     }
     var receivers =
         succeeded.stream().flatMap(leg -> leg.payments().receivers().stream()).distinct().toList();
-    return SecondRun.of(
-            block, mailbox, calls.subList(0, succeeded.getLast().end()), executed, receivers)
+    var again = new ArrayList<>(calls.subList(0, succeeded.getLast().end()));
+    for (var leg : succeeded) {
+      var spare = SpareGas.of(round.legs().get(leg.position()).transactions());
+      again.subList(leg.start() + 1, leg.end()).replaceAll(spare::addTo);
+    }
+    return SecondRun.of(block, mailbox, again, executed, receivers)
         .map(second -> completed(responses, succeeded, second));
   }
 

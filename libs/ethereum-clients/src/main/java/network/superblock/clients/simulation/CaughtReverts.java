@@ -79,13 +79,19 @@ final class CaughtReverts {
     return Bytes.of(code);
   }
 
-  /** Returns whether the simulation's last traced transaction succeeded despite such a revert. */
-  boolean isInLast(CallSummary last) {
-    return !last.failed() && block.gasOfLastWith(code()) != last.gasUsed();
+  /**
+   * Refuses the simulation's last traced transaction if it has succeeded despite such a revert, or
+   * despite a lack of gas. One more run finds both.
+   */
+  Optional<VoteRefusal> objectionToLast(BlockSimulation.Call call, TracedTransaction last, SpareGas spare) {
+    var used = last.summary().gasUsed();
+    if (last.summary().failed() || block.gasOfLastWith(spare.addTo(call), code()) == used) {
+      return Optional.empty();
+    }
+    return Optional.of(block.gasOfLastWith(call, code()) == used ? SpareGas.NEEDED : refusalOf(last));
   }
 
-  /** Returns the refusal of a transaction for which {@link #isInLast} is true. */
-  VoteRefusal refusalOf(TracedTransaction transaction) {
+  private VoteRefusal refusalOf(TracedTransaction transaction) {
     return firstFailure(transaction, router, CallRouterContract.LOOK_UP)
         .or(() -> firstFailure(transaction, mailbox.mailbox(), MailboxView.WRITE))
         .map(CaughtReverts::refusal)

@@ -64,6 +64,9 @@ public final class LegSimulator {
 
   private record Refused(VoteRefusal refusal) implements Validity {}
 
+  /** A transaction that has caught a revert of the mailbox or the router, or a lack of gas. */
+  private record Caught(int index, VoteRefusal refusal) {}
+
   private final BlockSimulation block;
   private final MailboxView mailbox;
   private final SimulateLegRequest leg;
@@ -72,8 +75,7 @@ public final class LegSimulator {
   private final CaughtReverts caughtReverts;
   private final Set<SignedTransaction> validated = new HashSet<>();
 
-  /** The senders of the traced transactions. */
-  private final List<Address> senders = new ArrayList<>();
+  private final List<Call> tracedCalls = new ArrayList<>();
 
   /**
    * Creates a single-use simulator for one leg.
@@ -172,7 +174,9 @@ public final class LegSimulator {
     if (payments.objection().isPresent()) {
       return payments.objection().map(LegSimulator::refused);
     }
-    return SecondRun.of(block, mailbox, calls, all, payments.receivers())
+    var again = new ArrayList<>(calls);
+    again.subList(1, again.size()).replaceAll(SpareGas.of(leg)::addTo);
+    return SecondRun.of(block, mailbox, again, all, payments.receivers())
         .filter(second -> second.caughtIn().isEmpty())
         .map(second -> succeeded(result, ran, payments.payees(second.code()), false));
   }
@@ -197,35 +201,35 @@ public final class LegSimulator {
       return refused(closed.get());
     }
     var executed = new ArrayList<TracedTransaction>();
-    var caughtIn = OptionalInt.empty();
+    var caught = Optional.<Caught>empty();
     for (var index = 0; index < leg.size(); index++) {
       var refusal = execute(index, executed);
       if (refusal.isPresent()) {
         return refused(refusal.get());
       }
       afterEach.run();
-      if (caughtIn.isEmpty() && caughtReverts.isInLast(executed.getLast().summary())) {
-        caughtIn = OptionalInt.of(index);
+      if (caught.isEmpty()) {
+        var position = index;
+        caught = caughtReverts.objectionToLast(tracedCalls.getLast(), executed.getLast(), SpareGas.of(leg)).map(it -> new Caught(position, it));
       }
       if (executed.getLast().summary().failed()) {
         break;
       }
     }
-    return readTraced(executed, caughtIn);
+    return readTraced(executed, caught);
   }
 
   /**
    * Reads the results of the leg's traced transactions.
    *
-   * @param caughtIn the first transaction that has caught a revert of the mailbox or the router
+   * @param caught the first transaction that has caught a failure
    */
-  private SimulatedLeg readTraced(List<TracedTransaction> executed, OptionalInt caughtIn) {
+  private SimulatedLeg readTraced(List<TracedTransaction> executed, Optional<Caught> caught) {
     var reader = newReader();
     var result = reader.read(executed);
     var stop = reader.stoppedAt();
-    if (caughtIn.orElse(stop) < stop) {
-      var index = caughtIn.getAsInt();
-      return refused(withTransaction(caughtReverts.refusalOf(executed.get(index)), index));
+    if (caught.isPresent() && caught.get().index() < stop) {
+      return refused(withTransaction(caught.get().refusal(), caught.get().index()));
     }
     if (!(result instanceof SimulationResult.Succeeded)) {
       // A missing view comes first, because the rest of the transaction has run without its result.
@@ -234,7 +238,7 @@ public final class LegSimulator {
           .map(refusal -> refused(withTransaction(refusal, stop)))
           .orElseGet(() -> new SimulatedLeg(result, List.of(), true));
     }
-    var payments = new LegPayments(mailbox, senders, executed);
+    var payments = new LegPayments(mailbox, tracedCalls.stream().map(Call::sender).toList(), executed);
     return payments
         .objection()
         .map(LegSimulator::refused)
@@ -301,7 +305,7 @@ public final class LegSimulator {
                 Optional.of(withTransaction(invalid(reason).refusal(), index));
             case BlockSimulation.Ran(var transaction) -> {
               executed.add(transaction);
-              senders.add(call.sender());
+              tracedCalls.add(call);
               yield LegResultReader.overBudget(
                   executed.stream().map(TracedTransaction::summary).toList());
             }

@@ -16,9 +16,9 @@ import network.superblock.ethereum.Bytes;
 
 /**
  * Repeats an untraced simulation in one request, to learn what its logs do not show: whether a call
- * has {@linkplain CaughtReverts caught a revert}, and what code the paid accounts have afterwards.
+ * has {@linkplain CaughtReverts caught a revert} or {@linkplain SpareGas lacked gas}, and what code the paid accounts have afterwards.
  *
- * @param caughtIn the positions of the calls that have caught a revert. Only the first is certain,
+ * @param caughtIn the positions of the calls that have done either. Only the first is certain,
  *     because the later calls ran on another state
  * @param code the first word of the code of each requested account that has any
  */
@@ -27,6 +27,7 @@ record SecondRun(List<Integer> caughtIn, Map<Address, Bytes> code) {
   /**
    * Repeats the calls that have succeeded. Returns empty if the client rejects the request.
    *
+   * @param calls the calls, with their legs' spare gas
    * @param first the results of the calls' first run
    */
   static Optional<SecondRun> of(

@@ -39,6 +39,9 @@ public final class MessageChecks {
   /** The start of the error message for a leg that pays more accounts than the queue checks. */
   public static final String UNCHECKED_PAYMENT = "a payment cannot be checked";
 
+  /** The start of the error message for a transaction that succeeds despite too little gas. */
+  public static final String LACKS_GAS = "a transaction's gas limit is too low";
+
   private MessageChecks() {}
 
   /** Refuses a leg whose messages cannot reach its {@code peers}, the xT's other rollups. */

@@ -261,11 +261,17 @@ public final class BlockSimulation {
     return requireNonNull(last, "no transaction has run").trace(tracer, configuration);
   }
 
-  /** Repeats the last {@link #run} with other code in some accounts, and returns its gas used. */
-  public long gasOfLastWith(Map<Address, Bytes> code) {
+  /**
+   * Repeats the last {@link #run} with other code in some accounts, and returns its gas used.
+   *
+   * @param variant the same call, possibly with another gas limit and other fees
+   */
+  public long gasOfLastWith(Call variant, Map<Address, Bytes> code) {
     var step = requireNonNull(last, "no transaction has run");
+    var json = Tracers.call(variant.sender(), variant.body());
+    json.put("nonce", requireNonNull(step.call.get("nonce")));
     var outcome =
-        new Step(step.call, withCode(step.before, code))
+        new Step(json, withCode(step.before, code))
             .trace(Tracers.OUTCOME, Tracers.ONLY_TOP_CALL);
     return Hex.quantity(Hex.required(outcome, "gasUsed"));
   }
