@@ -1,5 +1,8 @@
 package network.superblock.acceptance;
 
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.message.XtRequest;
+import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
@@ -167,6 +170,30 @@ class ReceiversIT {
 
     assertThat(console.xts().prepare(paying.apply(128)).wouldCommit()).isTrue();
     assertThat(prepare(paying.apply(129)).summary()).contains("at most 128 accounts");
+  }
+
+  @Test
+  void anXtThatHasRacedItsTokensFirstTransferAbortsInsteadOfExpiring() {
+    var asset = new TokenPair(network, owner, 1);
+    var xts = new ArrayList<XtRequest>();
+    for (var user : List.of(network.newUser(), network.newUser())) {
+      var node = console.rollup(A);
+      var to = Optional.of(asset.on(A));
+      owner.transact(node, to, TokenContract.transfer(user.address(), BigInteger.ONE), 100_000);
+      user.transact(node, to, TokenContract.approve(BRIDGE, BigInteger.ONE), 100_000);
+      xts.add(firstTransfer(user, asset.on(A)));
+    }
+
+    network.waitFor(console.submit(xts.getFirst()), INCLUDED);
+    var second = network.waitFor(console.submit(xts.getLast()), StatusName.ABORTED);
+
+    assertThat(requireNonNull(second.reason()).cause()).isEqualTo(VoteRefusal.Cause.MESSAGE_MISSING);
+  }
+
+  private XtRequest firstTransfer(DevKey user, Address asset) {
+    var send = BridgeContract.send(B, asset, BigInteger.ONE, user.address());
+    var calls = UnsignedXt.of(A, UnsignedCall.of(user.address(), BRIDGE, send));
+    return TestDevnet.signerOf(user).sign(calls, console.xts().prepare(calls));
   }
 
   /** A token refuses this receiver when it arrives, and the queue refuses a plain transfer. */

@@ -166,14 +166,14 @@ public final class PlanningTaskRunner {
 
   private void simulateSolo(PlanningTask.SoloSimulation task, long start) {
     var planner = task.planner();
-    for (var next = planner.next(); next.isPresent(); next = planner.next()) {
-      var round = next.get();
-      var chain = round.chain();
-      var block = requireNonNull(task.blocks().get(chain));
-      var request = SimulateLegRequest.signed(round, block, task.xt().transactionsOn(chain));
-      var call = Mono.defer(() -> nodes.run(request, Requester.QUEUE));
-      planner.recordResult(round, await(chain, call, timeouts.simulation().minus(since(start))));
-    }
+    planner.runAlone(
+        task.blocks(),
+        (round, block) -> {
+          var chain = round.chain();
+          var request = SimulateLegRequest.signed(round, block, task.xt().transactionsOn(chain));
+          var call = Mono.defer(() -> nodes.run(request, Requester.QUEUE));
+          return await(chain, call, timeouts.simulation().minus(since(start)));
+        });
     checkReceivers(List.of(planner));
   }
 

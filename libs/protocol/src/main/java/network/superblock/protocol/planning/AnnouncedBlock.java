@@ -64,6 +64,10 @@ public record AnnouncedBlock(
         newVotesFor);
   }
 
+  public AnnouncedBlock with(LegPolicy other) {
+    return new AnnouncedBlock(parent, timestamp, gasLimit, feeRecipient, randomness, baseFee, l1Fees, coordinator, other, dueIn, votesFor);
+  }
+
   /** Returns why the operator's policy excludes a signed leg from this block, if it does. */
   public Optional<VoteRefusal> objectionTo(
       int partners, List<MailboxMessage> inbox, List<Bytes> leg) {

@@ -74,6 +74,11 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
     return new LegPolicy(requiresTips, minTip, blockShare, limits);
   }
 
+  /** Returns this policy without the rule that tips must cover the coordinator's cost. */
+  public LegPolicy withoutTips() {
+    return new LegPolicy(false, minTip, blockShare, throttle);
+  }
+
   /** Returns the share of a block's gas limit that its xTs may use together. */
   public long gasOfXts(long gasLimit) {
     return gasLimit / 100 * blockShare;

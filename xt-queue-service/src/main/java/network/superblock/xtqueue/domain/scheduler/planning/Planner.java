@@ -1,5 +1,9 @@
 package network.superblock.xtqueue.domain.scheduler.planning;
 
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import java.util.function.BiFunction;
+import java.util.Map;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.OVER_BUDGET;
 
@@ -100,6 +104,31 @@ public final class Planner {
   public void recordResult(Round round, SimulatedLeg response) {
     leg(round.chain()).recordRun(round, response);
     simulationOrder.addLast(round.chain());
+  }
+
+  /**
+   * Simulates an xT's legs until the result is known. A leg whose only fault is its tips runs again
+   * without that rule, so that its messages can reveal a failure that cheaper gas would not cure.
+   * Such a failure comes first, because the xT would otherwise wait until it expires.
+   */
+  public void runAlone(
+      Map<ChainId, AnnouncedBlock> blocks,
+      BiFunction<Round, AnnouncedBlock, SimulatedLeg> simulation) {
+    var unpaid = new TreeMap<ChainId, VoteRefusal>();
+    for (var next = next(); next.isPresent(); next = next()) {
+      var round = next.get();
+      var block = requireNonNull(blocks.get(round.chain()));
+      var response = simulation.apply(round, block);
+      unpaid.remove(round.chain());
+      if (response.result() instanceof Failed(var refusal) && !refusal.missingTip().equals(Wei.ZERO)) {
+        unpaid.put(round.chain(), refusal);
+        response = simulation.apply(round, block.with(block.policy().withoutTips()));
+      }
+      recordResult(round, response);
+    }
+    if (objection().isEmpty()) {
+      unpaid.forEach(this::refuse);
+    }
   }
 
   private Optional<ChainId> first(Predicate<ChainId> condition) {

@@ -1,5 +1,14 @@
 package network.superblock.xtqueue.domain.scheduler.planning;
 
+import java.time.Duration;
+import network.superblock.protocol.planning.LegPolicy;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static network.superblock.xtqueue.domain.scheduler.planning.ToyLeg.Shell.CATCHING;
@@ -47,6 +56,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class PlannerTest {
 
+  private static final VoteRefusal UNPAID = new VoteRefusal(VoteRefusal.Cause.TIPS_TOO_LOW, "").withMissingTip(Wei.of(1));
+
   private static final ChainId A = new ChainId(1);
   private static final ChainId B = new ChainId(2);
   private static final ChainId C = new ChainId(3);
@@ -55,6 +66,31 @@ class PlannerTest {
 
   private final Map<ChainId, Function<Round, SimulatedLeg>> nodes = new LinkedHashMap<>();
   private final List<Round> rounds = new ArrayList<>();
+
+  @Test
+  void lowTipsAreTheReasonOnlyIfNothingElseFails() {
+    var reverted = new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "");
+
+    assertThat(withLowTipsOnA(new SimulationResult.Succeeded(List.of())))
+        .isEqualTo(new AbortReason.VotedDown(A, UNPAID));
+    assertThat(withLowTipsOnA(new SimulationResult.Failed(reverted)))
+        .isEqualTo(new AbortReason.VotedDown(B, reverted));
+  }
+
+  private static AbortReason withLowTipsOnA(SimulationResult onB) {
+    var block =
+        new AnnouncedBlock(
+            new BlockRef(new BlockNumber(1), Hash32.ZERO), 1, 60_000_000, Address.ZERO, Hash32.ZERO,
+            Wei.of(1), L1Fees.NONE, Address.ZERO, LegPolicy.DEFAULT, Duration.ZERO, Duration.ZERO);
+    var planner = new Planner(List.of(A, B));
+    planner.runAlone(
+        Map.of(A, block, B, block),
+        (round, next) -> {
+          var onA = next.policy().requiresTips() ? new SimulationResult.Failed(UNPAID) : new SimulationResult.Succeeded(List.of());
+          return new SimulatedLeg(round.chain().equals(A) ? onA : onB, List.of(), true);
+        });
+    return planner.objection().orElseThrow();
+  }
 
   @Test
   void aRequestAndItsResponseTakeThreeRoundsAndNoTrace() {
