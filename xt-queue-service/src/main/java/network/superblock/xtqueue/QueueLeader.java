@@ -212,9 +212,14 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         }
         case Rebuilt(var reader) -> {
           reader.close();
+          rebuilder.checkLineage();
           readTopics();
         }
         case BacklogRead _ -> {
+          if (!batch.isEmpty()) {
+            flush();
+          }
+          store.cancelRestored(clock.instant()).forEach(this::report);
           isBacklogRead = true;
           inbox().at(Instant.EPOCH, new Ticked(Instant.EPOCH));
         }

@@ -29,6 +29,7 @@ public final class XtRebuilder implements ServiceTask {
   private final TopicClients topics;
   private final XtValidator validator;
   private volatile boolean isDone;
+  private boolean hasCheckedLineage;
 
   XtRebuilder(QueueStore store, TopicClients topics, XtValidator validator) {
     this.store = store;
@@ -46,7 +47,20 @@ public final class XtRebuilder implements ServiceTask {
     try (var reader = BackOff.DEFAULT.retry("looking for lost xTs", Outage::is, this::open)) {
       reader.caughtUp().toCompletableFuture().get();
     }
+    BackOff.DEFAULT.retry("looking for a restore", Outage::is, () -> {
+      checkLineage();
+      return true;
+    });
     isDone = true;
+  }
+
+  /**
+   * Notes a restore of Postgres. Call it once the lost xTs are recovered. The services are stopped
+   * for a restore, so a change that this process lives through is a failover.
+   */
+  synchronized void checkLineage() {
+    store.checkLineage(/* mayBeRestored= */ !hasCheckedLineage);
+    hasCheckedLineage = true;
   }
 
   @Override

@@ -107,6 +107,31 @@ class ResultsIT {
   }
 
   @Test
+  void aRestoreOfPostgresRevivesNoCancelledXt() {
+    var postgres = new PostgresAdmin(network.database());
+    var name = network.database().name();
+    // The third rollup is in no slot, so this xT stays in the queue.
+    var xt = assertQueued(client, new Wallet(41).xt(A, Wallet.C));
+    queue.close();
+    postgres.onServer("CREATE DATABASE %1$s_backup TEMPLATE %1$s".formatted(name));
+    startQueue();
+    var later = assertQueued(client, new Wallet(42).xt(A, B));
+    publisher.awaitStart(later);
+    publisher.votesAgainst(later, A);
+    awaitStatus(client, later, StatusName.ABORTED);
+    assertThat(timeline(client, xt)).as("after a mere restart").isEqualTo("QUEUED");
+    client.xts().cancelAsOperator(xt);
+    queue.close();
+
+    postgres.onServer(
+        "DROP DATABASE " + name, "ALTER DATABASE %1$s_backup RENAME TO %1$s".formatted(name));
+    startQueue();
+
+    awaitStatus(client, xt, StatusName.CANCELLED);
+    awaitStatus(client, later, StatusName.ABORTED);
+  }
+
+  @Test
   void aRestoreOfPostgresBringsBackTheXtsThatRanSinceTheBackup() {
     var postgres = new PostgresAdmin(network.database());
     var name = network.database().name();

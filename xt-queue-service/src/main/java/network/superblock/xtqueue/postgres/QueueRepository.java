@@ -142,6 +142,41 @@ interface QueueRepository extends Repository<XtRow, Long> {
   @Query("UPDATE xt SET cancelled = true WHERE id = :id RETURNING" + XtRow.COLUMNS)
   Mono<XtRow> markCancelled(XtId id);
 
+  /**
+   * Stores the database's lineage. If that has changed and {@code mayBeRestored}, also notes which
+   * xTs may have ended in the changes that a restore has lost. Until its first checkpoint, a
+   * promoted server has its new timeline only in {@code pg_control_recovery}.
+   */
+  @Query(
+      """
+      UPDATE queue SET lineage = present.lineage, restored_up_to = CASE
+        WHEN :mayBeRestored AND queue.lineage IS NOT NULL THEN (SELECT max(seq) FROM xt)
+        ELSE restored_up_to END
+      FROM (
+        SELECT concat_ws(' ', s.system_identifier, greatest(c.timeline_id, r.min_recovery_end_timeline),
+          (SELECT oid FROM pg_database WHERE datname = current_database()),
+          CAST(CAST('queue' AS regclass) AS oid)) AS lineage
+        FROM pg_control_system() s, pg_control_checkpoint() c, pg_control_recovery() r) present
+      WHERE queue.lineage IS DISTINCT FROM present.lineage
+      """)
+  Mono<Void> saveLineage(boolean mayBeRestored);
+
+  @Query("SELECT restored_up_to FROM queue WHERE restored_up_to IS NOT NULL")
+  Mono<Long> restoredUpTo();
+
+  @Query("UPDATE queue SET restored_up_to = NULL WHERE restored_up_to = :seq")
+  Mono<Void> forgetRestore(long seq);
+
+  /** Marks a batch of the waiting and running xTs up to {@code seq} as cancelled. */
+  @Query(
+      """
+      UPDATE xt SET cancelled = true WHERE seq = ANY (ARRAY(
+        SELECT seq FROM xt WHERE seq <= :seq AND status IN ('QUEUED', 'STARTED') AND NOT cancelled
+        LIMIT :limit)) RETURNING
+      """
+          + XtRow.COLUMNS)
+  Flux<XtRow> markCancelledUpTo(long seq, int limit);
+
   @Query(
       XTS
           + "WHERE status = 'QUEUED' AND offered_slot IS NULL AND expires_at <= :now LIMIT :limit FOR UPDATE")

@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.postgres;
 
+import java.util.ArrayList;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -231,6 +232,40 @@ public final class QueueStore {
                         ? Mono.<Void>empty()
                         : rows.enter(new JsonRows(List.of(row)), new JsonRows(List.of()))))
         .block(TIMEOUT);
+  }
+
+  /**
+   * Notes whether the database is another one than at the last call of any replica.
+   *
+   * @param mayBeRestored false if only a failover can explain that, which loses no data
+   */
+  public void checkLineage(boolean mayBeRestored) {
+    rows.saveLineage(mayBeRestored).block(TIMEOUT);
+  }
+
+  /**
+   * Cancels the xTs that a restore of Postgres has left waiting or running, because it may have lost
+   * their ends. Call it once the log is replayed, so that no xT that has committed is among them.
+   */
+  public List<XtTransition> cancelRestored(Instant now) {
+    var transitions = new ArrayList<XtTransition>();
+    var last = rows.restoredUpTo().block(TIMEOUT);
+    if (last == null) {
+      return transitions;
+    }
+    for (var count = BATCH_SIZE; count == BATCH_SIZE; ) {
+      var work =
+          rows.markCancelledUpTo(last, BATCH_SIZE)
+              .collectList()
+              .flatMap(xts -> {
+                var applier = applierOf(xts, List.of(), List.of()).cancelAll(now);
+                transitions.addAll(applier.transitions());
+                return save(applier, now).thenReturn(xts.size());
+              });
+      count = result(locked(work));
+    }
+    rows.forgetRestore(last).block(TIMEOUT);
+    return transitions;
   }
 
   /** Returns the log position up to which the leader has applied records. */
