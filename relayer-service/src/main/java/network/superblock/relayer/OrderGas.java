@@ -32,7 +32,7 @@ final class OrderGas {
   /** The extra gas on another rollup, for checking there that the user has received the minimum. */
   static final long ELSEWHERE = 90_000;
 
-  /** The part of {@link #AT_HOME} that a simulated fill lacks: a real fee, and the minimum. */
+  /** The part of {@link #AT_HOME} that a simulated fill may lack: a real fee, and the minimum. */
   static final long AFTER_FILL = 100_000;
 
   /** The sizes of the messages that {@code Orders} sends to the rollup that checks a minimum. */

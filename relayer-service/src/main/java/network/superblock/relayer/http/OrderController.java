@@ -96,7 +96,7 @@ class OrderController implements DeclaresProblems {
   @Operation(
       summary = "Say what an order would return, and which fee to state",
       description =
-          "It checks the order's rollups, token and cost as for a signed or opened order.")
+          "It checks the order's rollups, token, cost and minimum as for a signed or opened order. An on-chain order must fail outside an xT.")
   Mono<OrderQuote> quote(@RequestBody UnsignedOrder order, ServerWebExchange exchange) {
     return quotes
         .quote(Caller.of(exchange).name().value(), order)
