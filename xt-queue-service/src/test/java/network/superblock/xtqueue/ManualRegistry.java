@@ -47,6 +47,7 @@ final class ManualRegistry {
           Registration.INACTIVE);
 
   final Map<ChainId, URI> sequencers = new ConcurrentHashMap<>();
+  volatile Set<ChainId> leaving = Set.of();
   volatile XtTraffic traffic = XtTraffic.OPEN;
 
   ManualRegistry() {
@@ -76,6 +77,7 @@ final class ManualRegistry {
         .withBean(
             Timeouts.class,
             new Timeouts(TestNetwork.TIMEOUT, TestNetwork.TIMEOUT, TestNetwork.TIMEOUT))
+        .withBean(LeavingRollups.class, () -> leaving)
         .withBean(RollupDirectory.class, chain -> ROLLUPS.getOrDefault(chain, Registration.UNKNOWN))
         .withBean(
             RollupMailboxes.class,

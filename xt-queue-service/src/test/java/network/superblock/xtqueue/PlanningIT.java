@@ -1,5 +1,11 @@
 package network.superblock.xtqueue;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import network.superblock.testkit.TestNetwork;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.CallRouterContract;
+import java.util.Set;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
@@ -155,6 +161,51 @@ class PlanningIT {
     assertThat(publisher.offersOf(xt)).isEmpty();
     assertThat(requireNonNull(scene.client.xts().get(xt).reason()).detail())
         .contains(receiver.toString(), "Multicall3");
+  }
+
+  @Test
+  void anUnderpricedXtThatWouldFailAtAnyPriceAbortsInsteadOfWaiting() {
+    var unpaid = new VoteRefusal(VoteRefusal.Cause.TIPS_TOO_LOW, "").withMissingTip(Wei.of(1));
+    a.simulates(leg -> leg.block().policy().requiresTips() ? new SimulationResult.Failed(unpaid) : PASSES);
+    b.simulates(_ -> new SimulationResult.MissingMessage(message(A, B).header(), List.of()));
+
+    var xt = scene.submitted(8_025);
+    scene.awaitAbort(xt);
+
+    assertThat(requireNonNull(scene.client.xts().get(xt).reason()).cause())
+        .isEqualTo(VoteRefusal.Cause.MESSAGE_MISSING);
+  }
+
+  @Test
+  void tokensOnlyGoHomeOnceARollupIsLeaving() {
+    scene.registry.leaving = Set.of(B);
+    try {
+      bridges(/* goesHome= */ false);
+      var deposit = scene.submitted(8_026);
+      scene.awaitAbort(deposit);
+      assertThat(requireNonNull(scene.client.xts().get(deposit).reason()).detail())
+          .contains("rollup " + B + " is leaving");
+
+      bridges(/* goesHome= */ true);
+      publisher.commitAll(List.of(scene.submitted(8_027)));
+    } finally {
+      scene.registry.leaving = Set.of();
+    }
+  }
+
+  /** Makes each xT carry the message with which the bridge sends one token from A to B. */
+  private void bridges(boolean goesHome) {
+    var router = CallRouterContract.address(TestNetwork.MAILBOX);
+    var bridge = BridgeContract.address(TestNetwork.MAILBOX).bytes();
+    var selector = Keccak256.hash(Bytes.of("receiveTokens()".getBytes(US_ASCII))).bytes().slice(0, 4);
+    var arguments = "%016x%02x%040x%064x%040x".formatted(A.value(), goesHome ? 1 : 0, 0, 1, 0xbeef);
+    var data = Bytes.fromHex("02").concat(bridge).concat(bridge).concat(selector).concat(Bytes.fromHex(arguments));
+    var post = new MailboxMessage(new MailboxHeader(A, B, router, router, Hash32.ZERO, Bytes.EMPTY), data);
+    a.simulates(_ -> succeeded(new MailboxAccess.Written(post)));
+    b.simulates(leg ->
+        leg.round().inbox().contains(post)
+            ? succeeded(new MailboxAccess.Consumed(post))
+            : new SimulationResult.MissingMessage(post.header(), List.of()));
   }
 
   @Test

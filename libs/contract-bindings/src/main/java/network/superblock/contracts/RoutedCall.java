@@ -24,6 +24,9 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
   private static final byte CALL = 0;
   private static final byte POST = 2;
   private static final int CALL_HEAD = 41;
+  private static final int INPUT_AT = 12;
+  private static final int AMOUNT_AT = 33;
+  private static final int OUTPUT_AT = 85;
   private static final int BRIDGE_HEAD = 106;
   private static final int LISTED_CALL_HEAD = 45;
   private static final byte EXACT_AMOUNT = 2;
@@ -39,11 +42,7 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
   public static List<RoutedCall> of(
       MailboxMessage message, Address router, List<Address> bridges, Address adapter) {
     var data = message.data();
-    if (!message.header().sender().equals(router)
-        || !message.header().receiver().equals(router)
-        || !message.header().label().isEmpty()
-        || data.size() < CALL_HEAD
-        || (data.get(0) != CALL && data.get(0) != POST)) {
+    if (!isCall(message, router)) {
       return List.of();
     }
     var target = addressBefore(CALL_HEAD, data);
@@ -68,6 +67,34 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
    */
   public boolean createsWrapper() {
     return selector.equals(TOKEN_BRIDGE.selector("createWrapper"));
+  }
+
+  /**
+   * Returns whether a message has a bridge move tokens away from their home rollup, or asks for a
+   * route's proceeds in such tokens.
+   */
+  public static boolean isDeposit(MailboxMessage message, Address router, List<Address> bridges) {
+    var data = message.data();
+    if (!isCall(message, router) || !bridges.contains(addressBefore(CALL_HEAD, data))) {
+      return false;
+    }
+    var input = data.slice(CALL_HEAD, data.size());
+    var isRoute = TOKEN_BRIDGE.isCallOf("receiveCall", input) && input.size() >= BRIDGE_HEAD;
+    var isTransfer = TOKEN_BRIDGE.isCallOf("receiveTokens", input) && input.size() >= OUTPUT_AT;
+    // A token's first byte is 0 if its home is the sending rollup, and 1 if it is the receiving one.
+    return (isRoute || isTransfer)
+        && ((input.get(INPUT_AT) == 0
+                && !input.slice(AMOUNT_AT, AMOUNT_AT + AbiWord.SIZE).equals(AbiWord.of(0).bytes()))
+            || (isRoute && input.get(OUTPUT_AT) != 0));
+  }
+
+  private static boolean isCall(MailboxMessage message, Address router) {
+    var data = message.data();
+    return message.header().sender().equals(router)
+        && message.header().receiver().equals(router)
+        && message.header().label().isEmpty()
+        && data.size() >= CALL_HEAD
+        && (data.get(0) == CALL || data.get(0) == POST);
   }
 
   private static List<RoutedCall> listedIn(Bytes input, Address bridge) {

@@ -1,5 +1,10 @@
 package network.superblock.xtqueue.l1;
 
+import network.superblock.xtqueue.LeavingRollups;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.ethereum.ChainId;
+import java.util.stream.Collectors;
+import java.util.Set;
 import java.time.Duration;
 import network.superblock.clients.jsonrpc.JsonRpcThreads;
 import network.superblock.clients.l1.BlockPoller;
@@ -18,18 +23,19 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Polls the registry's switch that halts all xTs. The switch is on L1 so that an operator can set
+ * Polls the registry's switch that halts all xTs, and its deactivated rollups. The switch is on L1 so that an operator can set
  * it while any part of the publisher is down. During an L1 outage, the last value is kept.
  */
 @Component
 @ConditionalOnProperty("superblock.l1.url")
-final class XtHaltSwitchWatcher implements XtHaltSwitch, AutoCloseable {
+final class XtHaltSwitchWatcher implements XtHaltSwitch, LeavingRollups, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(XtHaltSwitchWatcher.class);
 
   private final BlockPoller head;
   private final Disposable polling;
   private volatile XtTraffic traffic = XtTraffic.NOT_READ_YET;
+  private volatile Set<ChainId> leaving = Set.of();
   private volatile long readAt = -1;
   private volatile boolean hasWarned;
 
@@ -50,6 +56,11 @@ final class XtHaltSwitchWatcher implements XtHaltSwitch, AutoCloseable {
     return traffic;
   }
 
+  @Override
+  public Set<ChainId> leaving() {
+    return leaving;
+  }
+
   private void poll(L1Client l1, L1Properties properties) {
     try {
       var block = L1Client.ref(head.poll(() -> l1.latestSince(0)));
@@ -57,6 +68,11 @@ final class XtHaltSwitchWatcher implements XtHaltSwitch, AutoCloseable {
       if (block.number() > readAt) {
         set(l1.read(properties.registry(), RegistryContract.xtsHalted(), block));
         readAt = block.number();
+        leaving =
+            l1.read(properties.registry(), RegistryContract.rollups(), block).stream()
+                .filter(rollup -> !rollup.active())
+                .map(RegisteredRollup::chain)
+                .collect(Collectors.toUnmodifiableSet());
       }
     } catch (RuntimeException e) {
       report(e);

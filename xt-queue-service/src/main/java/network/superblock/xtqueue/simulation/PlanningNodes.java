@@ -1,5 +1,9 @@
 package network.superblock.xtqueue.simulation;
 
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.xtqueue.domain.scheduler.planning.DepositRule;
+import network.superblock.xtqueue.LeavingRollups;
+import network.superblock.xtqueue.xt.RollupContracts;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -93,6 +97,8 @@ final class PlanningNodes {
   private final Map<Mailbox, BundleSimulator> simulators = new ConcurrentHashMap<>();
   private final SequencerClients sequencers;
   private final RollupMailboxes mailboxes;
+  private final RollupContracts contracts;
+  private final LeavingRollups rollups;
   private final BareReverts bareReverts;
   private final QueueMeters meters;
   private final XtSimulator.Timeouts timeouts;
@@ -101,12 +107,16 @@ final class PlanningNodes {
       XtQueueProperties settings,
       SequencerClients sequencers,
       RollupMailboxes mailboxes,
+      RollupContracts contracts,
+ LeavingRollups rollups,
       BareReverts bareReverts,
       CallGuardFactory guards,
       QueueMeters meters,
       Optional<XtSimulator.Timeouts> timeouts) {
     this.sequencers = sequencers;
     this.mailboxes = mailboxes;
+    this.contracts = contracts;
+    this.rollups = rollups;
     this.bareReverts = bareReverts;
     this.meters = meters;
     this.timeouts = timeouts.orElse(XtSimulator.Timeouts.DEFAULT);
@@ -239,7 +249,7 @@ final class PlanningNodes {
   }
 
   /**
-   * Applies the {@link ReceiverRule} to xTs whose planning is complete. It takes at most one
+   * Applies the {@link ReceiverRule} and the {@link DepositRule} to xTs whose planning is complete. It takes at most one
    * request for each rollup, and none if the xTs pay only their senders and contracts.
    *
    * @param onFailure converts the failure of a rollup's request
@@ -252,8 +262,16 @@ final class PlanningNodes {
                 .onErrorMap(failure -> onFailure.apply(it.getKey(), failure))
                 .map(found -> Map.entry(it.getKey(), found)))
         .collectMap(Map.Entry::getKey, Map.Entry::getValue)
-        .doOnNext(contracts -> xts.forEach(xt -> ReceiverRule.apply(xt, contracts)))
+        .doOnNext(withCode -> xts.forEach(xt -> {
+          ReceiverRule.apply(xt, withCode);
+          DepositRule.apply(xt, rollups.leaving(), this::isDeposit);
+        }))
         .then();
+  }
+
+  private boolean isDeposit(MailboxMessage message) {
+    var own = contracts.forMailbox(mailboxes.mailboxOf(message.header().source()).orElseThrow());
+    return RollupContracts.isDeposit(message, own);
   }
 
   /**

@@ -57,10 +57,15 @@ public final class RollupContracts {
    * Decodes the cross-rollup calls in a message, also those that any version of the bridge carries.
    */
   public static List<RoutedCall> callsIn(MailboxMessage message, ContractAddresses contracts) {
-    return RoutedCall.of(
-        message,
-        contracts.router(),
-        contracts.versions().stream().map(ContractVersion::bridge).toList(),
-        contracts.adapter());
+    return RoutedCall.of(message, contracts.router(), bridgesOf(contracts), contracts.adapter());
+  }
+
+  /** Returns whether a message has any version of the bridge take tokens from their home rollup. */
+  public static boolean isDeposit(MailboxMessage message, ContractAddresses contracts) {
+    return RoutedCall.isDeposit(message, contracts.router(), bridgesOf(contracts));
+  }
+
+  private static List<Address> bridgesOf(ContractAddresses contracts) {
+    return contracts.versions().stream().map(ContractVersion::bridge).toList();
   }
 }

@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.l1;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -93,6 +94,16 @@ class RegistryIT {
     l1.mine(2);
     registry.probe();
     assertThat(rollups.registrationOf(EARLY)).isEqualTo(Registration.INACTIVE);
+  }
+
+  @Test
+  void aRollupIsLeavingBeforeThatIsFinal() {
+    await().atMost(LONG).until(halt::traffic, XtTraffic.OPEN::equals);
+    assertThat(halt.leaving()).isEmpty();
+
+    l1.callAsOwner(RegistryContract.deactivate(EARLY));
+
+    await().atMost(LONG).until(halt::leaving, Set.of(EARLY)::equals);
   }
 
   @Test

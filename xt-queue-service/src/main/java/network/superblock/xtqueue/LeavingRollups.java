@@ -1,0 +1,11 @@
+package network.superblock.xtqueue;
+
+import network.superblock.ethereum.ChainId;
+import java.util.Set;
+
+/** The rollups that the registry has deactivated, whether or not that is final on L1. */
+public interface LeavingRollups {
+
+  /** Returns the rollups that are deactivated at the latest L1 block, as of the last poll. */
+  Set<ChainId> leaving();
+}
