@@ -324,7 +324,10 @@ final class Sponsor {
   private static boolean isQueuesOwn(XtReason reason) {
     var detail = requireNonNullElse(reason.detail(), "");
     return Stream.of(
-            MessageChecks.CAUGHT, MessageChecks.LOST_PAYMENT, MessageChecks.UNCHECKED_PAYMENT, MessageChecks.LACKS_GAS)
+            MessageChecks.CAUGHT,
+            MessageChecks.LOST_PAYMENT,
+            MessageChecks.UNCHECKED_PAYMENT,
+            MessageChecks.LACKS_GAS)
         .anyMatch(detail::startsWith);
   }
 

@@ -1,7 +1,7 @@
 package network.superblock.xtqueue;
 
-import network.superblock.ethereum.ChainId;
 import java.util.Set;
+import network.superblock.ethereum.ChainId;
 
 /** The rollups that the registry has deactivated, whether or not that is final on L1. */
 public interface LeavingRollups {

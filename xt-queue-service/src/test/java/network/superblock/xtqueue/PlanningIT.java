@@ -1,11 +1,6 @@
 package network.superblock.xtqueue;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import network.superblock.testkit.TestNetwork;
-import network.superblock.ethereum.hash.Keccak256;
-import network.superblock.contracts.BridgeContract;
-import network.superblock.contracts.CallRouterContract;
-import java.util.Set;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
@@ -17,14 +12,18 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.CallRouterContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.MailboxAccess;
@@ -41,6 +40,7 @@ import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -166,7 +166,8 @@ class PlanningIT {
   @Test
   void anUnderpricedXtThatWouldFailAtAnyPriceAbortsInsteadOfWaiting() {
     var unpaid = new VoteRefusal(VoteRefusal.Cause.TIPS_TOO_LOW, "").withMissingTip(Wei.of(1));
-    a.simulates(leg -> leg.block().policy().requiresTips() ? new SimulationResult.Failed(unpaid) : PASSES);
+    a.simulates(
+        leg -> leg.block().policy().requiresTips() ? new SimulationResult.Failed(unpaid) : PASSES);
     b.simulates(_ -> new SimulationResult.MissingMessage(message(A, B).header(), List.of()));
 
     var xt = scene.submitted(8_025);
@@ -197,10 +198,17 @@ class PlanningIT {
   private void bridges(boolean goesHome) {
     var router = CallRouterContract.address(TestNetwork.MAILBOX);
     var bridge = BridgeContract.address(TestNetwork.MAILBOX).bytes();
-    var selector = Keccak256.hash(Bytes.of("receiveTokens()".getBytes(US_ASCII))).bytes().slice(0, 4);
+    var selector =
+        Keccak256.hash(Bytes.of("receiveTokens()".getBytes(US_ASCII))).bytes().slice(0, 4);
     var arguments = "%016x%02x%040x%064x%040x".formatted(A.value(), goesHome ? 1 : 0, 0, 1, 0xbeef);
-    var data = Bytes.fromHex("02").concat(bridge).concat(bridge).concat(selector).concat(Bytes.fromHex(arguments));
-    var post = new MailboxMessage(new MailboxHeader(A, B, router, router, Hash32.ZERO, Bytes.EMPTY), data);
+    var data =
+        Bytes.fromHex("02")
+            .concat(bridge)
+            .concat(bridge)
+            .concat(selector)
+            .concat(Bytes.fromHex(arguments));
+    var post =
+        new MailboxMessage(new MailboxHeader(A, B, router, router, Hash32.ZERO, Bytes.EMPTY), data);
     a.simulates(_ -> succeeded(new MailboxAccess.Written(post)));
     b.simulates(leg ->
         leg.round().inbox().contains(post)

@@ -141,7 +141,7 @@ class PreparationIT {
             UnsignedCall.of(from, token, approval.slice(0, approval.size() - 1)),
             new UnsignedCall(from, token, "1", approval, null, null, null),
             UnsignedCall.of(from, token, TokenContract.approve(oldest.bridge(), BigInteger.TEN)),
- UnsignedCall.of(from, token, approval.concat(tag)));
+            UnsignedCall.of(from, token, approval.concat(tag)));
     var calls = request(onTheToken, onTheToken.getFirst());
     var unsafe = Stream.of(2, 3, 4, 5).map(index -> new TransactionPosition(A, index)).toList();
 

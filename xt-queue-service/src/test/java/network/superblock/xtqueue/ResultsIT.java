@@ -34,6 +34,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.block.LegResult;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.testkit.PostgresAdmin;
 import network.superblock.testkit.RawHttp;
 import network.superblock.testkit.RunningService;

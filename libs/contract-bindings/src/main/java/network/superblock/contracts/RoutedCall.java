@@ -81,7 +81,8 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
     var input = data.slice(CALL_HEAD, data.size());
     var isRoute = TOKEN_BRIDGE.isCallOf("receiveCall", input) && input.size() >= BRIDGE_HEAD;
     var isTransfer = TOKEN_BRIDGE.isCallOf("receiveTokens", input) && input.size() >= OUTPUT_AT;
-    // A token's first byte is 0 if its home is the sending rollup, and 1 if it is the receiving one.
+    // A token's first byte is 0 if its home is the sending rollup, and 1 if it is the receiving
+    // one.
     return (isRoute || isTransfer)
         && ((input.get(INPUT_AT) == 0
                 && !input.slice(AMOUNT_AT, AMOUNT_AT + AbiWord.SIZE).equals(AbiWord.of(0).bytes()))

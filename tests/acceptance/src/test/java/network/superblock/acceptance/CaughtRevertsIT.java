@@ -1,7 +1,5 @@
 package network.superblock.acceptance;
 
-import network.superblock.protocol.XtId;
-import java.util.function.LongFunction;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.SmartAccounts.call;
 import static network.superblock.acceptance.TestDevnet.A;
@@ -13,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
@@ -26,6 +25,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.ContractLog;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -148,10 +148,19 @@ class CaughtRevertsIT {
 
   @Test
   void aReusedQuoteMustHaveTheGasForACallWhoseFailureIsCaught() {
-    // This code calls itself and ignores a failure. The inner call fills as many slots as it is told.
-    var hook = token.deployCode(B, "36604014601557365f5f375f5f60405f5f305af1005b5f355b808055600190038060185700");
+    // This code calls itself and ignores a failure. The inner call fills as many slots as it is
+    // told.
+    var hook =
+        token.deployCode(
+            B, "36604014601557365f5f375f5f60405f5f305af1005b5f355b808055600190038060185700");
     LongFunction<UnsignedXt> filling =
-        slots -> UnsignedXt.of(A, UnsignedCall.of(owner.address(), ROUTER, call("post(uint256,address,bytes)", B.value(), hook, word(slots))));
+        slots ->
+            UnsignedXt.of(
+                A,
+                UnsignedCall.of(
+                    owner.address(),
+                    ROUTER,
+                    call("post(uint256,address,bytes)", B.value(), hook, word(slots))));
     var quote = requireNonNull(network.console().xts().prepare(filling.apply(20)).quote());
 
     var starved = network.waitFor(submit(filling.apply(60).withQuote(quote)), StatusName.ABORTED);

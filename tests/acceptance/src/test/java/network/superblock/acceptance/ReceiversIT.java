@@ -1,11 +1,6 @@
 package network.superblock.acceptance;
 
-import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.message.XtRequest;
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import network.superblock.ethereum.abi.AbiWord;
-import network.superblock.ethereum.hash.Keccak256;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.SmartAccounts.call;
 import static network.superblock.acceptance.TestDevnet.A;
@@ -15,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -33,6 +29,10 @@ import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.testkit.ProblemAssertions;
 import org.junit.jupiter.api.Tag;
@@ -163,7 +163,8 @@ class ReceiversIT {
   void aLegPaysNoMoreAccountsThanTheQueueChecks() {
     // For each number from its input down to 1, this token logs a transfer to that number << 128.
     var topic = Keccak256.hash(Bytes.of("Transfer(address,address,uint256)".getBytes(US_ASCII)));
-    var code = "60015f525f355b8060801b307f%s60205fa3600190038060065700".formatted(topic.bytes().toHex());
+    var code =
+        "60015f525f355b8060801b307f%s60205fa3600190038060065700".formatted(topic.bytes().toHex());
     var payroll = token.deployCode(B, code);
     LongFunction<UnsignedXt> paying =
         accounts -> onB(UnsignedCall.of(owner.address(), payroll, AbiWord.of(accounts).bytes()));
@@ -187,7 +188,8 @@ class ReceiversIT {
     network.waitFor(console.submit(xts.getFirst()), INCLUDED);
     var second = network.waitFor(console.submit(xts.getLast()), StatusName.ABORTED);
 
-    assertThat(requireNonNull(second.reason()).cause()).isEqualTo(VoteRefusal.Cause.MESSAGE_MISSING);
+    assertThat(requireNonNull(second.reason()).cause())
+        .isEqualTo(VoteRefusal.Cause.MESSAGE_MISSING);
   }
 
   private XtRequest firstTransfer(DevKey user, Address asset) {

@@ -1,18 +1,18 @@
 package network.superblock.xtqueue.l1;
 
-import network.superblock.xtqueue.LeavingRollups;
-import network.superblock.contracts.RegisteredRollup;
-import network.superblock.ethereum.ChainId;
-import java.util.stream.Collectors;
-import java.util.Set;
 import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
 import network.superblock.clients.jsonrpc.JsonRpcThreads;
 import network.superblock.clients.l1.BlockPoller;
 import network.superblock.clients.l1.L1Client;
 import network.superblock.clients.l1.L1Properties;
+import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.service.lifecycle.Failures;
+import network.superblock.xtqueue.LeavingRollups;
 import network.superblock.xtqueue.XtHaltSwitch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,8 +23,9 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Polls the registry's switch that halts all xTs, and its deactivated rollups. The switch is on L1 so that an operator can set
- * it while any part of the publisher is down. During an L1 outage, the last value is kept.
+ * Polls the registry's switch that halts all xTs, and its deactivated rollups. The switch is on L1
+ * so that an operator can set it while any part of the publisher is down. During an L1 outage, the
+ * last value is kept.
  */
 @Component
 @ConditionalOnProperty("superblock.l1.url")

@@ -1,6 +1,5 @@
 package network.superblock.xtqueue.postgres;
 
-import java.util.ArrayList;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -244,8 +244,9 @@ public final class QueueStore {
   }
 
   /**
-   * Cancels the xTs that a restore of Postgres has left waiting or running, because it may have lost
-   * their ends. Call it once the log is replayed, so that no xT that has committed is among them.
+   * Cancels the xTs that a restore of Postgres has left waiting or running, because it may have
+   * lost their ends. Call it once the log is replayed, so that no xT that has committed is among
+   * them.
    */
   public List<XtTransition> cancelRestored(Instant now) {
     var transitions = new ArrayList<XtTransition>();

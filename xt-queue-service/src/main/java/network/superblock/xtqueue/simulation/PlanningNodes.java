@@ -1,9 +1,5 @@
 package network.superblock.xtqueue.simulation;
 
-import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.xtqueue.domain.scheduler.planning.DepositRule;
-import network.superblock.xtqueue.LeavingRollups;
-import network.superblock.xtqueue.xt.RollupContracts;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -28,6 +24,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
@@ -39,11 +36,14 @@ import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import network.superblock.service.simulation.SimulationPurpose;
+import network.superblock.xtqueue.LeavingRollups;
 import network.superblock.xtqueue.QueueMeters;
 import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.XtQueueProperties;
+import network.superblock.xtqueue.domain.scheduler.planning.DepositRule;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import network.superblock.xtqueue.domain.scheduler.planning.ReceiverRule;
+import network.superblock.xtqueue.xt.RollupContracts;
 import network.superblock.xtqueue.xt.XtReasons;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,7 +108,7 @@ final class PlanningNodes {
       SequencerClients sequencers,
       RollupMailboxes mailboxes,
       RollupContracts contracts,
- LeavingRollups rollups,
+      LeavingRollups rollups,
       BareReverts bareReverts,
       CallGuardFactory guards,
       QueueMeters meters,
@@ -249,8 +249,9 @@ final class PlanningNodes {
   }
 
   /**
-   * Applies the {@link ReceiverRule} and the {@link DepositRule} to xTs whose planning is complete. It takes at most one
-   * request for each rollup, and none if the xTs pay only their senders and contracts.
+   * Applies the {@link ReceiverRule} and the {@link DepositRule} to xTs whose planning is complete.
+   * It takes at most one request for each rollup, and none if the xTs pay only their senders and
+   * contracts.
    *
    * @param onFailure converts the failure of a rollup's request
    */
@@ -262,10 +263,11 @@ final class PlanningNodes {
                 .onErrorMap(failure -> onFailure.apply(it.getKey(), failure))
                 .map(found -> Map.entry(it.getKey(), found)))
         .collectMap(Map.Entry::getKey, Map.Entry::getValue)
-        .doOnNext(withCode -> xts.forEach(xt -> {
-          ReceiverRule.apply(xt, withCode);
-          DepositRule.apply(xt, rollups.leaving(), this::isDeposit);
-        }))
+        .doOnNext(withCode ->
+            xts.forEach(xt -> {
+              ReceiverRule.apply(xt, withCode);
+              DepositRule.apply(xt, rollups.leaving(), this::isDeposit);
+            }))
         .then();
   }
 

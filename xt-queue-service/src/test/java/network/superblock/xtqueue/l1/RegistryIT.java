@@ -1,6 +1,5 @@
 package network.superblock.xtqueue.l1;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +11,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.clients.l1.L1Client;
 import network.superblock.clients.l1.L1Properties;

@@ -89,7 +89,13 @@ public final class BundleSimulator {
     return block
         .runUntraced(calls)
         .flatMap(all ->
-            checked(block, round, calls, all, legs, read(round, legs, all.subList(ofDraft, all.size()))))
+            checked(
+                block,
+                round,
+                calls,
+                all,
+                legs,
+                read(round, legs, all.subList(ofDraft, all.size()))))
         .or(() -> traceIfAlone(block, round));
   }
 
@@ -179,7 +185,7 @@ public final class BundleSimulator {
    */
   private Optional<List<SimulatedLeg>> checked(
       BlockSimulation block,
- BundleRound round,
+      BundleRound round,
       List<Call> calls,
       List<ExecutedTransaction> executed,
       List<PreparedLeg> legs,

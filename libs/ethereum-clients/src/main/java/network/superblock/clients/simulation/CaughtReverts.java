@@ -83,12 +83,14 @@ final class CaughtReverts {
    * Refuses the simulation's last traced transaction if it has succeeded despite such a revert, or
    * despite a lack of gas. One more run finds both.
    */
-  Optional<VoteRefusal> objectionToLast(BlockSimulation.Call call, TracedTransaction last, SpareGas spare) {
+  Optional<VoteRefusal> objectionToLast(
+      BlockSimulation.Call call, TracedTransaction last, SpareGas spare) {
     var used = last.summary().gasUsed();
     if (last.summary().failed() || block.gasOfLastWith(spare.addTo(call), code()) == used) {
       return Optional.empty();
     }
-    return Optional.of(block.gasOfLastWith(call, code()) == used ? SpareGas.NEEDED : refusalOf(last));
+    return Optional.of(
+        block.gasOfLastWith(call, code()) == used ? SpareGas.NEEDED : refusalOf(last));
   }
 
   private VoteRefusal refusalOf(TracedTransaction transaction) {

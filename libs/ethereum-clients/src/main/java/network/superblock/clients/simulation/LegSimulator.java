@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import network.superblock.clients.execution.ExecutedTransaction;
@@ -210,7 +209,10 @@ public final class LegSimulator {
       afterEach.run();
       if (caught.isEmpty()) {
         var position = index;
-        caught = caughtReverts.objectionToLast(tracedCalls.getLast(), executed.getLast(), SpareGas.of(leg)).map(it -> new Caught(position, it));
+        caught =
+            caughtReverts
+                .objectionToLast(tracedCalls.getLast(), executed.getLast(), SpareGas.of(leg))
+                .map(it -> new Caught(position, it));
       }
       if (executed.getLast().summary().failed()) {
         break;
@@ -238,7 +240,8 @@ public final class LegSimulator {
           .map(refusal -> refused(withTransaction(refusal, stop)))
           .orElseGet(() -> new SimulatedLeg(result, List.of(), true));
     }
-    var payments = new LegPayments(mailbox, tracedCalls.stream().map(Call::sender).toList(), executed);
+    var payments =
+        new LegPayments(mailbox, tracedCalls.stream().map(Call::sender).toList(), executed);
     return payments
         .objection()
         .map(LegSimulator::refused)

@@ -16,7 +16,8 @@ import network.superblock.ethereum.Bytes;
 
 /**
  * Repeats an untraced simulation in one request, to learn what its logs do not show: whether a call
- * has {@linkplain CaughtReverts caught a revert} or {@linkplain SpareGas lacked gas}, and what code the paid accounts have afterwards.
+ * has {@linkplain CaughtReverts caught a revert} or {@linkplain SpareGas lacked gas}, and what code
+ * the paid accounts have afterwards.
  *
  * @param caughtIn the positions of the calls that have done either. Only the first is certain,
  *     because the later calls ran on another state

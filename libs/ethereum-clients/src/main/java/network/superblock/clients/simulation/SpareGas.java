@@ -1,15 +1,15 @@
 package network.superblock.clients.simulation;
 
-import network.superblock.ethereum.transaction.Wei;
-import network.superblock.ethereum.transaction.Transaction;
-import network.superblock.clients.execution.rpc.BlockSimulation;
-import network.superblock.protocol.binding.XtBinding;
-import network.superblock.service.simulation.SimulateLegRequest;
-import network.superblock.protocol.scp.LegBudget;
-import network.superblock.ethereum.Bytes;
-import network.superblock.protocol.scp.MessageChecks;
-import network.superblock.protocol.message.vote.VoteRefusal;
 import java.util.List;
+import network.superblock.clients.execution.rpc.BlockSimulation;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.scp.LegBudget;
+import network.superblock.protocol.scp.MessageChecks;
+import network.superblock.service.simulation.SimulateLegRequest;
 
 /**
  * The part of a leg's gas budget that its gas limits leave out. A transaction must use the same gas
@@ -38,7 +38,9 @@ record SpareGas(long gas) {
     return new SpareGas(of(leg.transactions()).gas() - unsigned);
   }
 
-  /** Returns a call with the spare gas. It has no fees, since its sender may not afford that gas. */
+  /**
+   * Returns a call with the spare gas. It has no fees, since its sender may not afford that gas.
+   */
   BlockSimulation.Call addTo(BlockSimulation.Call call) {
     var it = call.body();
     return gas <= 0
@@ -46,7 +48,15 @@ record SpareGas(long gas) {
         : new BlockSimulation.Call(
             call.sender(),
             new Transaction(
-                it.type(), it.nonce(), it.gasLimit() + gas, Wei.ZERO, Wei.ZERO, it.recipient(),
-                it.value(), it.data(), it.accessList(), it.authorizations()));
+                it.type(),
+                it.nonce(),
+                it.gasLimit() + gas,
+                Wei.ZERO,
+                Wei.ZERO,
+                it.recipient(),
+                it.value(),
+                it.data(),
+                it.accessList(),
+                it.authorizations()));
   }
 }

@@ -65,7 +65,18 @@ public record AnnouncedBlock(
   }
 
   public AnnouncedBlock with(LegPolicy other) {
-    return new AnnouncedBlock(parent, timestamp, gasLimit, feeRecipient, randomness, baseFee, l1Fees, coordinator, other, dueIn, votesFor);
+    return new AnnouncedBlock(
+        parent,
+        timestamp,
+        gasLimit,
+        feeRecipient,
+        randomness,
+        baseFee,
+        l1Fees,
+        coordinator,
+        other,
+        dueIn,
+        votesFor);
   }
 
   /** Returns why the operator's policy excludes a signed leg from this block, if it does. */

@@ -271,8 +271,7 @@ public final class BlockSimulation {
     var json = Tracers.call(variant.sender(), variant.body());
     json.put("nonce", requireNonNull(step.call.get("nonce")));
     var outcome =
-        new Step(json, withCode(step.before, code))
-            .trace(Tracers.OUTCOME, Tracers.ONLY_TOP_CALL);
+        new Step(json, withCode(step.before, code)).trace(Tracers.OUTCOME, Tracers.ONLY_TOP_CALL);
     return Hex.quantity(Hex.required(outcome, "gasUsed"));
   }
 

@@ -1,12 +1,12 @@
 package network.superblock.xtqueue.domain.scheduler.planning;
 
-import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.scp.MessageChecks;
-import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.ethereum.ChainId;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.scp.MessageChecks;
 
 /**
  * Refuses an xT that has the bridge lock tokens for or on a rollup that is leaving, because they
@@ -27,7 +27,8 @@ public final class DepositRule {
     }
     for (var message : xt.messages()) {
       var header = message.header();
-      var leaver = Stream.of(header.destination(), header.source()).filter(leaving::contains).findFirst();
+      var leaver =
+          Stream.of(header.destination(), header.source()).filter(leaving::contains).findFirst();
       if (leaver.isPresent() && isDeposit.test(message)) {
         var detail =
             "%s: rollup %s is leaving the network, so tokens may only go home"

@@ -1,28 +1,28 @@
 package network.superblock.xtqueue.domain.scheduler.planning;
 
-import network.superblock.ethereum.transaction.Wei;
-import network.superblock.protocol.planning.AnnouncedBlock;
-import java.util.function.BiFunction;
-import java.util.Map;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.OVER_BUDGET;
 
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.planning.Payees;
 import network.superblock.protocol.planning.Round;
@@ -120,7 +120,8 @@ public final class Planner {
       var block = requireNonNull(blocks.get(round.chain()));
       var response = simulation.apply(round, block);
       unpaid.remove(round.chain());
-      if (response.result() instanceof Failed(var refusal) && !refusal.missingTip().equals(Wei.ZERO)) {
+      if (response.result() instanceof Failed(var refusal)
+          && !refusal.missingTip().equals(Wei.ZERO)) {
         unpaid.put(round.chain(), refusal);
         response = simulation.apply(round, block.with(block.policy().withoutTips()));
       }

@@ -1,14 +1,5 @@
 package network.superblock.xtqueue.domain.scheduler.planning;
 
-import java.time.Duration;
-import network.superblock.protocol.planning.LegPolicy;
-import network.superblock.ethereum.transaction.L1Fees;
-import network.superblock.ethereum.transaction.Wei;
-import network.superblock.ethereum.Address;
-import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.BlockNumber;
-import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.planning.AnnouncedBlock;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static network.superblock.xtqueue.domain.scheduler.planning.ToyLeg.Shell.CATCHING;
@@ -19,6 +10,7 @@ import static network.superblock.xtqueue.domain.scheduler.planning.ToyLeg.read;
 import static network.superblock.xtqueue.domain.scheduler.planning.ToyLeg.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,9 +23,15 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
@@ -42,6 +40,8 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.planning.Round;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
@@ -56,7 +56,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class PlannerTest {
 
-  private static final VoteRefusal UNPAID = new VoteRefusal(VoteRefusal.Cause.TIPS_TOO_LOW, "").withMissingTip(Wei.of(1));
+  private static final VoteRefusal UNPAID =
+      new VoteRefusal(VoteRefusal.Cause.TIPS_TOO_LOW, "").withMissingTip(Wei.of(1));
 
   private static final ChainId A = new ChainId(1);
   private static final ChainId B = new ChainId(2);
@@ -80,13 +81,25 @@ class PlannerTest {
   private static AbortReason withLowTipsOnA(SimulationResult onB) {
     var block =
         new AnnouncedBlock(
-            new BlockRef(new BlockNumber(1), Hash32.ZERO), 1, 60_000_000, Address.ZERO, Hash32.ZERO,
-            Wei.of(1), L1Fees.NONE, Address.ZERO, LegPolicy.DEFAULT, Duration.ZERO, Duration.ZERO);
+            new BlockRef(new BlockNumber(1), Hash32.ZERO),
+            1,
+            60_000_000,
+            Address.ZERO,
+            Hash32.ZERO,
+            Wei.of(1),
+            L1Fees.NONE,
+            Address.ZERO,
+            LegPolicy.DEFAULT,
+            Duration.ZERO,
+            Duration.ZERO);
     var planner = new Planner(List.of(A, B));
     planner.runAlone(
         Map.of(A, block, B, block),
         (round, next) -> {
-          var onA = next.policy().requiresTips() ? new SimulationResult.Failed(UNPAID) : new SimulationResult.Succeeded(List.of());
+          var onA =
+              next.policy().requiresTips()
+                  ? new SimulationResult.Failed(UNPAID)
+                  : new SimulationResult.Succeeded(List.of());
           return new SimulatedLeg(round.chain().equals(A) ? onA : onB, List.of(), true);
         });
     return planner.objection().orElseThrow();
