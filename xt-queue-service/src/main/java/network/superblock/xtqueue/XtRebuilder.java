@@ -47,13 +47,14 @@ public final class XtRebuilder implements ServiceTask {
     try (var reader = BackOff.DEFAULT.retry("looking for lost xTs", Outage::is, this::open)) {
       reader.caughtUp().toCompletableFuture().get();
     }
-    BackOff.DEFAULT.retry(
-        "looking for a restore",
-        Outage::is,
-        () -> {
-          checkLineage();
-          return true;
-        });
+    var _ =
+        BackOff.DEFAULT.retry(
+            "looking for a restore",
+            Outage::is,
+            () -> {
+              checkLineage();
+              return true;
+            });
     isDone = true;
   }
 
