@@ -54,7 +54,8 @@ No message shows the value, which may be a secret.
   {{- $forms := dict "short" $whole "int" $whole "integer" $whole "long" $whole "address" $address }}
   {{- $_ := set $forms "biginteger" $whole }}
   {{- $_ := set $forms "boolean" (list `true|false` "true or false") }}
-  {{- $_ := set $forms "duration" (list `0|[0-9]+([num]?s|[mhd])|P[0-9DTHMS.]+` "a duration such as 12s") }}
+  {{- $duration := `0|[0-9]+([num]?s|(?-i:m)|[hd])|P[0-9DTHMS.]+` }}
+  {{- $_ := set $forms "duration" (list $duration "a duration such as 12s, 5m or 30d") }}
   {{- $_ := set $forms "datasize" (list `[0-9]+[KMGT]?B` "a size with a unit, such as 512KB") }}
   {{- $_ := set $forms "uri" (list `https?://\S+` "a URL such as http://host:8545") }}
   {{- $element := splitList " " $type | last }}
@@ -72,6 +73,14 @@ No message shows the value, which may be a secret.
     {{- $pattern := regexMatch "^(list|set) of" $type | ternary `(?i)^(%[1]s)(, *(%[1]s))*$` `(?i)^(%s)$` }}
     {{- if not (regexMatch (printf $pattern (first .)) $text) }}
       {{- fail (printf "%s must be %s." $field (last .)) }}
+    {{- end }}
+  {{- end }}
+  {{- /* The services have the same bound, but would refuse the value only after the upgrade has begun. */}}
+  {{- $isZeroOrDays := regexMatch `(?i)^(pt?)?0+[a-z]*$|[1-9][0-9]*d` $text }}
+  {{- if and (eq $type "duration") (hasSuffix "retention" $name) (not $isZeroOrDays) }}
+    {{- $start := now }}
+    {{- if (dateModify (lower $text | trimPrefix "pt") $start).Before (dateModify "1h" $start) }}
+      {{- fail (printf "%s must be at least 1h." $field) }}
     {{- end }}
   {{- end }}
 {{- end }}

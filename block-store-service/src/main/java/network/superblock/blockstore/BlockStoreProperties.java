@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import network.superblock.service.settings.RetentionPeriod;
 import org.hibernate.validator.constraints.time.DurationMin;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -28,7 +29,8 @@ import org.springframework.validation.annotation.Validated;
 @Validated
 @ConfigurationProperties("block-store")
 public record BlockStoreProperties(
-    @DefaultValue("7d") @DurationMin(nanos = 0) Duration retention,
+    @DefaultValue("7d") @DurationMin(nanos = 0) @RetentionPeriod(zeroKeepsAll = true)
+        Duration retention,
     @DefaultValue("30s") @DurationMin(nanos = 0) Duration clockTolerance,
     @DefaultValue Map<Long, @Valid VerifyingClientProperties> verifyingClients,
     @DefaultValue Map<Long, URI> trustedNodes) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Objects;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.service.settings.AccountKey;
+import network.superblock.service.settings.RetentionPeriod;
 import network.superblock.service.settings.SignerProperties;
 import network.superblock.superblock.domain.FeeRules;
 import network.superblock.superblock.domain.GasRules;
@@ -53,7 +54,7 @@ public record PublishingProperties(
     @DefaultValue("10") long maxPriorityFeeGwei,
     @Nullable Long maxGas,
     @DefaultValue("25") int gasBufferPercent,
-    @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention,
+    @DefaultValue("7d") @DurationMin(nanos = 1) @RetentionPeriod Duration retention,
     @DefaultValue("5000") @Positive @Max(20_000) int maxVoidXts) {
 
   private static final long GWEI = 1_000_000_000;

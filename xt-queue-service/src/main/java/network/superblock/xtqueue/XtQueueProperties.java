@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import network.superblock.service.settings.RetentionPeriod;
 import network.superblock.xtqueue.domain.mempool.QueueRules;
 import network.superblock.xtqueue.domain.scheduler.OfferRules;
 import org.hibernate.validator.constraints.time.DurationMin;
@@ -37,7 +38,7 @@ public record XtQueueProperties(
     @DefaultValue("100000") int maxWaiting,
     @DefaultValue("1000") int maxPerSigner,
     @DefaultValue("60s") Duration maxHeadStart,
-    @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention,
+    @DefaultValue("7d") @DurationMin(nanos = 1) @RetentionPeriod Duration retention,
     @DefaultValue(OfferRules.DEFAULT_MAX_OFFERS + "") int maxOffers,
     @DefaultValue(OfferRules.DEFAULT_MAX_PER_CHAIN + "") int maxOffersPerChain,
     @DefaultValue Map<Long, URI> planningNodes,

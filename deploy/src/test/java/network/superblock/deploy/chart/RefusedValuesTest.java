@@ -85,6 +85,10 @@ class RefusedValuesTest {
           relayer: { maxcosts: 1 }                                   | relayer.maxcosts is not a setting
           relayr: { max-cost: 1 }                                    | relayr.max-cost is not a setting
           superblock.http.keep-alive: 10                             | superblock.http.keep-alive must be a duration
+          superblock.http.keep-alive: 1M                             | superblock.http.keep-alive must be a duration
+          block-store.retention: 1M                                  | block-store.retention must be a duration
+          block-store.retention: 12m                                 | block-store.retention must be at least 1h
+          superblock.queue.retention: PT59M                          | superblock.queue.retention must be at least 1h
           superblock.http.max-body: 64Ki                             | superblock.http.max-body must be a size
           superblock.security.public-submission: ture                | superblock.security.public-submission must be
           superblock.security.profile: production                    | superblock.security.profile must be one of
@@ -99,7 +103,8 @@ class RefusedValuesTest {
     var config =
         """
         relayer: { maxCost: 9007199254740991, chains: "901, 902", mailbox: "${MAILBOX}",
-          sponsor.hourly_budget: "3000000000000000000000" }, superblock.http.keep-alive: PT5S\
+          sponsor.hourly_budget: "3000000000000000000000" }, superblock.http.keep-alive: PT5S,
+          block-store.retention: 0, superblock.queue.retention: 60m, superblock.kafka.retention: P1D\
         """;
     var rendered = renderRelayer(config, directory);
     assertThat(rendered.named("ConfigMap", "one-superblock-relayer-service").toString())

@@ -26,11 +26,21 @@ public record TopicLayout(
   /** The bytes that a record may grow by when it is copied to a dead-letter topic. */
   public static final int DEAD_LETTER_OVERHEAD = 64 << 10;
 
+  /** The shortest retention. Ethereum finalizes in about 15 minutes, and sometimes takes longer. */
+  public static final Duration MIN_RETENTION = Duration.ofHours(1);
+
+  private static final long MIN_SLOT_BYTES = 1L << 30;
+
+  /** A size limit must hold the largest records at this interval for the shortest retention. */
+  private static final Duration RECORD_INTERVAL = Duration.ofSeconds(2);
+
+  private static final String UNLIMITED = "-1";
   private static final String MAX_BYTES = "max.message.bytes";
   private static final String MAX_DECOMPRESSED = "max.decompressed.message.bytes";
   private static final String COMPRESSION = "compression.type";
   private static final String CLEANUP = "cleanup.policy";
   private static final String RETENTION = "retention.ms";
+  private static final String RETENTION_BYTES = "retention.bytes";
   private static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
 
   /** A Kafka topic to create, with its configs keyed by Kafka's property names. */
@@ -64,7 +74,7 @@ public record TopicLayout(
           .toList();
     }
 
-    private static boolean isMet(String key, String wanted, Map<String, String> actual) {
+    private boolean isMet(String key, String wanted, Map<String, String> actual) {
       var compression = actual.getOrDefault(COMPRESSION, "producer");
       // A provider may hide a setting. Only a hidden decompression limit counts as missing.
       var value = actual.getOrDefault(key, wanted);
@@ -73,11 +83,27 @@ public record TopicLayout(
         case MAX_DECOMPRESSED ->
             compression.equals("uncompressed")
                 || (compression.equals("producer") && wanted.equals(actual.get(key)));
-        case CLEANUP -> !wanted.equals("delete") || value.equals(wanted);
-        case RETENTION -> !wanted.equals("-1") || value.equals(wanted);
+        case CLEANUP -> holdsDeadLetters() || value.equals(wanted);
+        case RETENTION ->
+            holdsDeadLetters()
+                || value.equals(UNLIMITED)
+                || (!wanted.equals(UNLIMITED) && Long.parseLong(value) >= MIN_RETENTION.toMillis());
+        case RETENTION_BYTES ->
+            holdsDeadLetters() || value.equals(UNLIMITED) || Long.parseLong(value) >= minBytes();
         case UNCLEAN_ELECTION -> value.equals(wanted);
         default -> true;
       };
+    }
+
+    private boolean holdsDeadLetters() {
+      return Topic.named(name).isEmpty();
+    }
+
+    private long minBytes() {
+      var topic = Topic.named(name).orElseThrow();
+      return topic == Topic.SLOT
+          ? MIN_SLOT_BYTES
+          : MIN_RETENTION.dividedBy(RECORD_INTERVAL) * topic.maxMessageBytes();
     }
   }
 
@@ -86,8 +112,8 @@ public record TopicLayout(
       throw new IllegalArgumentException(
           "min in-sync replicas must lie between 1 and the replication factor");
     }
-    if (slotRetentionBytes < 1) {
-      throw new IllegalArgumentException("the slot topic's retention must be positive");
+    if (slotRetentionBytes < MIN_SLOT_BYTES) {
+      throw new IllegalArgumentException("the slot topic's retention must be at least 1GB");
     }
     if (partitions < 1) {
       throw new IllegalArgumentException("a topic needs a partition");
@@ -117,8 +143,8 @@ public record TopicLayout(
     if (topic == Topic.SLOT) {
       // Limit the slot topic by size, not by age. During a long outage, an age limit would delete
       // the latest slot's records, from which the publisher recovers its state.
-      configs.put(RETENTION, "-1");
-      configs.put("retention.bytes", Long.toString(slotRetentionBytes));
+      configs.put(RETENTION, UNLIMITED);
+      configs.put(RETENTION_BYTES, Long.toString(slotRetentionBytes));
     } else {
       // Limit how far a compressed Kafka batch may expand, to protect consumers from decompression
       // bombs. The limit can be tiny, because our services never compress batches.
@@ -138,6 +164,7 @@ public record TopicLayout(
     var configs = new TreeMap<String, String>();
     configs.put(CLEANUP, cleanup);
     configs.put(RETENTION, Long.toString(kept.toMillis()));
+    configs.put(RETENTION_BYTES, UNLIMITED);
     configs.put(MAX_BYTES, Integer.toString(maxBytes));
     configs.put("min.insync.replicas", Integer.toString(minInsyncReplicas));
     return configs;

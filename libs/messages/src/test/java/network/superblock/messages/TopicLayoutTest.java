@@ -12,7 +12,8 @@ class TopicLayoutTest {
 
   private static final String LIMIT = "max.decompressed.message.bytes";
   private static final List<TopicLayout.Definition> ALL =
-      new TopicLayout((short) 3, 2, 8, Duration.ofDays(7), 1, Duration.ofDays(30)).definitions();
+      new TopicLayout((short) 3, 2, 8, Duration.ofDays(7), 16L << 30, Duration.ofDays(30))
+          .definitions();
 
   @Test
   void aBrokerWithoutTheDecompressionLimitStoresNothingCompressed() {
@@ -56,6 +57,32 @@ class TopicLayoutTest {
         .asString()
         .contains(LIMIT);
     assertThat(unmet("sbcp.vote", Map.of("compression.type", "zstd"))).hasSize(1);
+  }
+
+  @Test
+  void noTopicInheritsARetentionFromTheBroker() {
+    assertThat(ALL)
+        .allSatisfy(
+            topic -> assertThat(topic.configs()).containsKeys("retention.ms", "retention.bytes"));
+  }
+
+  @Test
+  void namesARetentionThatEndsBeforeL1IsFinal() {
+    assertThat(unmet("sbcp.block", Map.of("retention.bytes", "104857600")))
+        .containsExactly("retention.bytes=-1");
+    assertThat(unmet("sbcp.xt", Map.of("retention.ms", "300000")))
+        .containsExactly("retention.ms=604800000");
+    assertThat(unmet("sbcp.slot", Map.of("retention.bytes", "1048576")))
+        .containsExactly("retention.bytes=17179869184");
+  }
+
+  @Test
+  void anOperatorMayChooseAnotherRetentionThatIsLongEnough() {
+    var hour = Map.of("retention.ms", "3600000", "retention.bytes", Long.toString(32L << 30));
+    assertThat(unmet("sbcp.block", hour)).isEmpty();
+    assertThat(unmet("sbcp.slot", Map.of("retention.bytes", "1073741824"))).isEmpty();
+    assertThat(unmet("sbcp.slot", Map.of("retention.bytes", "-1"))).isEmpty();
+    assertThat(unmet("sbcp.xt.dlt", Map.of("retention.ms", "1", "retention.bytes", "1"))).isEmpty();
   }
 
   private static List<String> unmet(String topic, Map<String, String> changes) {

@@ -37,7 +37,7 @@ public final class UnknownSettings
    * Valid settings that no {@code @ConfigurationProperties} class declares, listed here so that
    * they are not reported as unknown.
    */
-  private static final List<String> OTHERS =
+  static final List<String> OTHERS =
       List.of(
           "superblock.logs",
           "superblock.own-process",

@@ -27,7 +27,11 @@ class MistakenSettingsTest {
 
   @ConfigurationProperties("superblock.shop")
   record Shop(
-      @DefaultValue("7d") Duration retention,
+      @DefaultValue("7d") @RetentionPeriod(zeroKeepsAll = true) Duration retention,
+      @DefaultValue("1d") @RetentionPeriod Duration logRetention,
+      @DefaultValue("1m") Duration timeout,
+      @DefaultValue("false") boolean open,
+      @DefaultValue Map<String, String> labels,
       @DefaultValue("1MB") DataSize maxBody,
       @DefaultValue("1") long maxGas,
       @Nullable Address owner,
@@ -47,6 +51,17 @@ class MistakenSettingsTest {
           retention: 7                  | retention: a duration needs its unit
           retention: "7"                | retention: a duration needs its unit
           retention: "${DAYS:7}"        | retention: a duration needs its unit
+          retention: 1M                 | retention: M would mean minutes
+          timeout: 6M                   | timeout: M would mean minutes
+          retention: 12m                | retention: a retention must be at least 1h
+          log-retention: 0              | log-retention: a retention must be at least 1h
+          name: 0123                    | name: YAML does not read this value as it is written
+          name: 0x1f                    | name: YAML does not read this value as it is written
+          name: &anchor no              | name: YAML does not read this value as it is written
+          name: 1_000                   | name: YAML does not read this value as it is written
+          labels: {a: b, c: on}         | labels.c: YAML does not read this value as it is written
+          max-gas: 0123                 | max-gas: YAML reads a number with a leading zero or a colon
+          max-gas: 1:30                 | max-gas: YAML reads a number with a leading zero or a colon
           max-body: 16                  | max-body: a size needs its unit
           max-gas: 90000.7              | max-gas: YAML reads this value as a floating-point number
           max-gas: 9223372036854775808  | max-gas cannot be read as a whole number
@@ -79,6 +94,35 @@ class MistakenSettingsTest {
                 .returns(List.of(new Fee(new BigInteger("3000000000000000000001"))), Shop::fees));
   }
 
+  @ParameterizedTest
+  @CsvSource({"'\"0123\"', 0123", "123, 123", "true, true"})
+  void aValueThatKeepsItsMeaningIsAccepted(String typed, String name) throws IOException {
+    withYaml("name: " + typed + ", max-gas: 30_000_000, open: yes, retention: 1h, timeout: 5m")
+        .run(context ->
+            assertThat(context.getBean(Shop.class))
+                .returns(name, Shop::name)
+                .returns(30_000_000L, Shop::maxGas)
+                .returns(true, Shop::open));
+  }
+
+  @Test
+  void aSettingWithoutAClassIsCheckedToo() throws IOException {
+    withFile("superblock.postgres.password: 0123")
+        .run(context ->
+            assertThat(requireNonNull(context.getStartupFailure()))
+                .hasStackTraceContaining("superblock.postgres.password")
+                .rootCause()
+                .hasMessageContaining("Put it in quotes")
+                .hasMessageNotContainingAny("0123", "83"));
+  }
+
+  @Test
+  void aDevnetMayKeepItsDataBriefly() throws IOException {
+    withYaml("retention: 3m")
+        .withPropertyValues("superblock.security.profile=devnet")
+        .run(context -> assertThat(context.getBean(Shop.class).retention()).hasMinutes(3));
+  }
+
   @Test
   void otherProgramsVariablesAndOverriddenListsAreNoMistakes() throws IOException {
     Map<String, Object> variables =
@@ -98,7 +142,11 @@ class MistakenSettingsTest {
   }
 
   private static ApplicationContextRunner withYaml(String settings) throws IOException {
-    var yaml = new ByteArrayResource(("superblock.shop: {" + settings + "}").getBytes(UTF_8));
+    return withFile("\uFEFFsuperblock.shop: {" + settings + "}");
+  }
+
+  private static ApplicationContextRunner withFile(String text) throws IOException {
+    var yaml = new ByteArrayResource(text.getBytes(UTF_8));
     var source = new YamlPropertySourceLoader().load("config.yml", yaml).getFirst();
     return new ApplicationContextRunner()
         .withUserConfiguration(Settings.class, UnknownSettings.class, AmbiguousNumbers.class)

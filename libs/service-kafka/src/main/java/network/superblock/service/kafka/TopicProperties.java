@@ -6,6 +6,7 @@ import jakarta.validation.constraints.Positive;
 import java.time.Duration;
 import network.superblock.messages.Topic;
 import network.superblock.messages.TopicLayout;
+import network.superblock.service.settings.RetentionPeriod;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -33,9 +34,9 @@ public record TopicProperties(
     @DefaultValue("true") boolean create,
     @Nullable @Positive Short replicationFactor,
     @Nullable @Positive Integer minInsyncReplicas,
-    @DefaultValue("7d") Duration retention,
+    @DefaultValue("7d") @RetentionPeriod Duration retention,
     @DefaultValue("16GB") DataSize slotRetention,
-    @DefaultValue("30d") Duration deadLetterRetention) {
+    @DefaultValue("30d") @RetentionPeriod Duration deadLetterRetention) {
 
   public TopicProperties {
     // Build a TopicLayout now, so that invalid topic settings fail at startup.

@@ -13,9 +13,10 @@ public final class TopicSettings {
 
   private static final String SUBJECT = "the topics";
 
-  /** Any layout will do, because the required settings are the same in all. */
+  /** All layouts require the same. A finding suggests the default retentions of this one. */
   private static final List<TopicLayout.Definition> WANTED =
-      new TopicLayout((short) 1, 1, 1, Duration.ofDays(1), 1, Duration.ofDays(1)).definitions();
+      new TopicLayout((short) 1, 1, 1, Duration.ofDays(7), 16L << 30, Duration.ofDays(30))
+          .definitions();
 
   private TopicSettings() {}
 

@@ -38,9 +38,14 @@ final class SettingsPage {
       heading, a dot and its row. Give it in YAML, as an argument (`--superblock.slot.seal-grace=250ms`), or in the
       environment (`SUPERBLOCK_SLOT_SEALGRACE=250ms`). A group's settings are required only if you use that group.
 
-      A service does not start with a setting that shows its own mistake: a duration or size without its unit, a YAML
-      float such as `0.5` or `3e21` for a whole number, an address with a wrong EIP-55 checksum, or a name that differs
-      from a known one by a letter or two. It only warns of other unknown settings.
+      A service does not start with a setting that shows its own mistake. It only warns of other unknown settings.
+
+      - A duration or size lacks its unit, or a duration has the unit `M`, which would mean minutes.
+      - A retention is shorter than `1h`, except in a devnet.
+      - YAML would change an unquoted value: a float such as `3e21` for a whole number, a number with a leading zero,
+        or text such as `0x1f` or `no`.
+      - An address has a wrong EIP-55 checksum.
+      - A name differs from a known one by a letter or two.
       """;
 
   /** The source files of the records, by their class names. */
