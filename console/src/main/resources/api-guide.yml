@@ -13,6 +13,8 @@ document:
       A refusal is a problem document (RFC 9457) whose `type` is `urn:superblock:problem:<name>`. If the network asks
       for an API key, send it as `Authorization: Bearer <key>`. The examples show the shapes: their addresses are made
       up, and their calls and signatures are cut short.
+
+      A query parameter that an operation does not list is refused with `invalid-parameter`.
   tags:
     - {name: &xts "Apps: xTs", description: "Send an xT with your own key, and follow any xT."}
     - {name: &orders "Apps: orders", description: "A user signs one message or sends one transaction, and a relayer does the rest."}

@@ -4,6 +4,7 @@ import io.swagger.v3.oas.annotations.Hidden;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import network.superblock.service.http.ProblemType;
@@ -39,6 +40,8 @@ class SharedReadsController {
   /** The query string that requests only as many list items as the console's live page shows. */
   private static final String QUERY = "?limit=" + LiveXts.ROWS;
 
+  private static final Set<String> LISTS = Set.of("/api/v1/slots", "/api/v1/superblocks");
+
   private final Upstreams upstreams;
   private final WebClient client;
   private final LiveXts xts;
@@ -64,7 +67,8 @@ class SharedReadsController {
             .findFirst()
             .orElseThrow(
                 () -> ProblemType.NOT_FOUND.exception("The live page makes no such request"));
-    return share(name, path, COALESCING_WINDOW, () -> fetch(service.url().resolve(path + QUERY)));
+    var url = service.url().resolve(LISTS.contains(path) ? path + QUERY : path);
+    return share(name, path, COALESCING_WINDOW, () -> fetch(url));
   }
 
   @GetMapping("/shared/xt-queue-service/rows")

@@ -136,13 +136,13 @@ final class OperationDescriber implements GlobalOperationComponentsCustomizer {
                 ProblemType.BAD_REQUEST,
                 ProblemType.ORIGIN_NOT_ALLOWED,
                 ProblemType.NOT_FOUND,
+                ProblemType.INVALID_PARAMETER,
                 ProblemType.NOT_ACCEPTABLE,
                 ProblemType.RATE_LIMITED,
                 ProblemType.INTERNAL,
                 ProblemType.UNAVAILABLE,
                 ProblemType.SERVICE_UNREACHABLE));
     for (var parameter : parametersOf(operation)) {
-      problems.add(ProblemType.INVALID_PARAMETER);
       if (parameter.getName().equals("Last-Event-ID")) {
         problems.add(ProblemType.EVENTS_GONE);
       }

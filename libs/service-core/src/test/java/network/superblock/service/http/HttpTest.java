@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -98,7 +99,7 @@ class HttpTest {
           all.stream().filter(i -> i > from).limit(request.fetch()).toList(), i -> Cursor.of(i));
     }
 
-    @GetMapping("/note")
+    @GetMapping({"/note", "/api/v1/peers"})
     Note note() {
       return new Note(true, null, Optional.empty());
     }
@@ -294,6 +295,38 @@ class HttpTest {
   @Test
   void refusesARepeatedParameter() throws Exception {
     assertThat(type(get("/api/v1/any?limit=1&limit=2"), 400)).isEqualTo("bad-request");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          /list?limit=2&since=1 | The query parameter "since" is unknown. Use cursor, limit
+          /list?Limit=2         | The query parameter "Limit" is unknown. Use cursor, limit
+          /chains/1?chain       | The query parameter "chain" is unknown. This request takes none
+          /events?from=1        | The query parameter "from" is unknown. This request takes none
+          /note?limit=12        | The query parameter "limit" is unknown. This request takes none
+          /api/v1/peers?limit=1 | The query parameter "limit" is unknown. This request takes none
+          """)
+  void refusesAnUnknownParameter(String path, String detail) throws Exception {
+    var problem = problem(get(path), 400);
+
+    assertThat(problem.get("type").asString()).endsWith(":invalid-parameter");
+    assertThat(problem.get("detail").asString()).isEqualTo(detail);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/list?",
+        "/api/v1/peers?limit=12",
+        "/actuator/health/liveness?limit=12",
+        "/actuator/metrics/jvm.memory.used?tag=area:heap",
+        "/v3/api-docs/swagger-config?any=1"
+      })
+  void servesThePreviousConsoleTheActuatorAndSwagger(String path) throws Exception {
+    assertThat(get(path).statusCode()).isEqualTo(200);
   }
 
   @Test
