@@ -22,10 +22,7 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.TopicLayout;
 import network.superblock.protocol.NetworkId;
 import org.apache.kafka.clients.admin.ScramMechanism;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.SaslConfigs;
-import org.apache.kafka.common.config.types.Password;
-import org.apache.kafka.common.security.JaasContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -288,17 +285,12 @@ public final class TopicsCommand implements Callable<Integer> {
 
   /** Reads a user's password from a JAAS file, whose username must match the one in the ACLs. */
   private static String password(String user, Path file, String jaasConfig) {
-    var login = Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(jaasConfig));
-    try {
-      var options =
-          JaasContext.loadClientContext(login).configurationEntries().getFirst().getOptions();
-      if (user.equals(options.get("username")) && options.get("password") instanceof String text) {
-        return text;
-      }
-    } catch (IllegalArgumentException | KafkaException | SecurityException _) {
-      // Drop the JAAS parser's exception, because its message may contain the password.
-    }
-    throw new RefusedException(
-        "%s must be a sasl.jaas.config with username=\"%s\" and a password".formatted(file, user));
+    return JaasLogin.parse(jaasConfig)
+        .filter(login -> login.user().equals(user))
+        .orElseThrow(() ->
+            new RefusedException(
+                "%s must be a sasl.jaas.config with username=\"%s\" and a password"
+                    .formatted(file, user)))
+        .password();
   }
 }

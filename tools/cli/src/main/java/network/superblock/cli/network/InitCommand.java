@@ -106,7 +106,7 @@ public final class InitCommand implements Callable<Integer> {
       // Only the first run of 'network init' requires files with the Postgres credentials, because
       // the operator may later move them to a separate Kubernetes Secret.
       Stream.of("postgres-username", "postgres-password")
-          .filter(entry -> !Files.exists(folder.secret(entry)))
+          .filter(folder::lacks)
           .forEach(missing::add);
     }
     if (!missing.isEmpty()) {

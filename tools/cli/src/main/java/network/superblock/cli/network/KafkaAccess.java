@@ -14,6 +14,7 @@ import network.superblock.cli.command.KeyFiles;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.command.UnreachableException;
 import network.superblock.cli.kafka.Broker;
+import network.superblock.cli.kafka.JaasLogin;
 import network.superblock.cli.kafka.KafkaOption;
 import network.superblock.cli.network.NetworkSettings.Setting;
 import network.superblock.contracts.PublisherRole;
@@ -32,11 +33,11 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
   /** Imports the Kafka admin's credentials and CA certificates from a client properties file. */
   void adopt(Path file) throws IOException {
     var config = KafkaOption.read(file);
-    var protocol =
-        config.getOrDefault("security.protocol", "PLAINTEXT").strip().toUpperCase(Locale.ROOT);
+    var protocol = config.getOrDefault("security.protocol", "").strip().toUpperCase(Locale.ROOT);
     var mechanism = config.getOrDefault("sasl.mechanism", "").strip();
     if (!protocol.matches("(SASL_)?(PLAINTEXT|SSL)")) {
-      throw new RefusedException("Kafka has no security.protocol " + protocol);
+      throw new RefusedException(
+          file + " needs SASL_SSL, SSL, SASL_PLAINTEXT or PLAINTEXT as security.protocol");
     }
     if (protocol.startsWith("SASL")) {
       var login = config.get("sasl.jaas.config");
@@ -45,7 +46,11 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
             file
                 + " needs sasl.jaas.config, and SCRAM-SHA-512, SCRAM-SHA-256 or PLAIN as sasl.mechanism");
       }
+      requireLogin(file, login);
       folder.write(folder.secret("admin.jaas"), login.strip());
+    } else if (config.containsKey("sasl.jaas.config")) {
+      throw new RefusedException(
+          file + " has a sasl.jaas.config, so it needs a security.protocol with SASL");
     }
     var authority = authority(config);
     if (authority.isPresent()) {
@@ -57,6 +62,15 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
     settings.set(
         Setting.KAFKA_CERTIFICATE,
         config.containsKey("ssl.keystore.location") || config.containsKey("ssl.keystore.key"));
+  }
+
+  private static void requireLogin(Path file, String jaasConfig) {
+    if (JaasLogin.parse(jaasConfig).isEmpty()) {
+      throw new RefusedException(
+          file
+              + " has no usable login. Write <module> required username=\"...\" password=\"...\";"
+              + " with plain spaces and straight quotes");
+    }
   }
 
   /**
@@ -116,12 +130,16 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
       }
       if (protocol().startsWith("SASL")) {
         needed.add(user + ".jaas");
+        var file = folder.secret(user + ".jaas");
+        if (Files.exists(file)) {
+          requireLogin(file, KeyFiles.readText(file));
+        }
       }
       if (usesClientCertificate()) {
         needed.addAll(List.of(user + ".tls.crt", user + ".tls.key"));
       }
     }
-    return needed.stream().filter(entry -> !Files.exists(folder.secret(entry))).toList();
+    return needed.stream().filter(folder::lacks).toList();
   }
 
   /** Returns the {@code kafka} section of the Helm values. */

@@ -43,6 +43,11 @@ public record NetworkFolder(Path root) {
     return root.resolve("secret").resolve(entry);
   }
 
+  /** Returns whether the file of a text entry is missing or blank. */
+  boolean lacks(String entry) {
+    return !Files.exists(secret(entry)) || KeyFiles.readText(secret(entry)).isBlank();
+  }
+
   public Path ownerKey() {
     return file("owner.key");
   }
