@@ -141,6 +141,8 @@ dashboards: { enabled: false, label: grafana_dashboard } # -- ConfigMaps for Gra
 insecure:
   sharedKafka: false # -- Allows a Kafka that other teams use without logins, TLS or ACLs
   ingressWithoutTls: false # -- Allows an Ingress that takes API keys over plain HTTP
+  unverifiedPostgres: false # -- Allows a Postgres outside the cluster whose certificate is not verified
+  plainHttp: false # -- Allows plain HTTP to a sequencer or a network outside the cluster
   publicDevnet: false # -- Allows an Ingress for the trial network, where anybody is an admin
 checks:
   secrets: true # -- Helm refuses to go on while an entry is missing. Set to false for Secrets that come later

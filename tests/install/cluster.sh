@@ -76,7 +76,7 @@ plan() {
   await 60 rpc $l1 eth_chainId
   ! ./superblock network init "$net" --name example --l1 $l1 --images "$registry" \
     --kafka "given.$given:9093" --kafka-config "$work/admin.properties" --kafka-brokers 1 \
-    --postgres "postgresql://postgres:public@given.$given:5432/postgres" --rollup 901 --rollup 902 >"$work/plan" ||
+    --postgres "postgresql://postgres:public@given.$given.svc:5432/postgres" --rollup 901 --rollup 902 >"$work/plan" ||
     fail "init must stop while the owner has no money"
   [ "$(rpc $l1 eth_getTransactionCount "[\"$(owner)\", \"pending\"]")" = 0x0 ]
 }

@@ -32,7 +32,9 @@ kafka:
   protocol: SASL_SSL
   clientCertificate: true
   topics: { acls: true, users: true, retentionDays: 14 }
-postgres: { url: "postgresql://postgres.example.org:5432/superblock", migrator: true }
+postgres:
+  url: postgresql://postgres.example.org/superblock?sslmode=verify-full&sslrootcert=/etc/superblock/keys/postgres-ca.crt
+  migrator: true
 imagePullSecrets: [{ name: registry }]
 defaults:
   replicas: 3

@@ -99,3 +99,12 @@ imagePullPolicy: {{ (last .).image.pullPolicy }}
 securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
 resources: {{ toJson (last .).resources }}
 {{- end }}
+
+{{/* Returns "true" unless each host of a URL is a Service of the cluster: `name` or `name.namespace.svc`. */}}
+{{- define "superblock.leavesCluster" -}}
+{{- $hosts := regexReplaceAll `^.*?://([^/?#]*@)?|[/?#].*$` . "" | lower | splitList "," | compact }}
+{{- $inside := `^([a-z][-a-z0-9]*|[-a-z0-9.]+\.svc(\.cluster\.local\.?)?|127\.0\.0\.1)(:[0-9]+)?$` }}
+{{- $leaves := false }}
+{{- range $hosts }}{{ if not (regexMatch $inside .) }}{{ $leaves = true }}{{ end }}{{ end }}
+{{- if $leaves }}true{{ end }}
+{{- end }}

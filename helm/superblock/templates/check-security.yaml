@@ -48,3 +48,29 @@
     {{- end }}
   {{- end }}
 {{- end }}
+
+{{- /* These checks read the merged settings, because a `config` may replace the URLs of the values. */}}
+{{- $http := dict }}
+{{- range $chain, $rollup := .Values.rollups }}
+  {{- $_ := set $http (printf "rollups.%s.sequencerUrl" $chain) $rollup.sequencerUrl }}
+{{- end }}
+{{- range $name, $service := omit $services "devnet" }}
+  {{- $publisher := dig "superblock" "sequencer" "publisher" "" .config }}
+  {{- $_ := set $http (print "superblock.sequencer.publisher of " $name) $publisher }}
+  {{- $_ := set $http (print "relayer.network of " $name) (dig "relayer" "network" "" .config) }}
+  {{- $postgres := dig "superblock" "postgres" "url" "" .config }}
+  {{- $isVerified := regexMatch `[?&](?i:sslmode)=verify-(full|ca)(&|$)` $postgres }}
+  {{- if and (include "superblock.leavesCluster" $postgres) (not $isVerified) (not $insecure.unverifiedPostgres) }}
+    {{- $need := "Add ?sslmode=verify-full&sslrootcert=/etc/superblock/keys/postgres-ca.crt" }}
+    {{- $advice := "To accept the risk, set insecure.unverifiedPostgres=true." }}
+    {{- fail (printf "postgres.url leaves the cluster, but verifies no certificate. %s. %s" $need $advice) }}
+  {{- end }}
+{{- end }}
+{{- range $field, $url := $http }}
+  {{- if and (toString $url | lower | hasPrefix "http://") (not $insecure.plainHttp) }}
+    {{- if include "superblock.leavesCluster" $url }}
+      {{- $advice := "Use https://. To accept the risk, set insecure.plainHttp=true." }}
+      {{- fail (printf "%s leaves the cluster over plain HTTP. %s" $field $advice) }}
+    {{- end }}
+  {{- end }}
+{{- end }}

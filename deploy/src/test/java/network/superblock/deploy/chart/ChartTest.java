@@ -301,7 +301,7 @@ class ChartTest {
             "migrator-username",
             "migrator-password");
     assertThat(relayer.findValue("projected").findValuesAsString("path"))
-        .containsExactly("api-keys");
+        .containsExactlyInAnyOrder("api-keys", "postgres-ca.crt");
     assertThat(Chart.production().of(WORKLOADS))
         .filteredOn(each -> each.toString().contains("relayer-service.keys"))
         .hasSize(1);

@@ -18,6 +18,15 @@ class SafeDefaultsTest {
     "examples/production.yaml, kafka.topics.acls=false, sharedKafka",
     "examples/sequencer.yaml, kafka.protocol=PLAINTEXT, sharedKafka",
     "examples/sequencer.yaml, kafka.protocol=SSL, sharedKafka",
+    "examples/production.yaml, postgres.url=postgresql://db.example.org/s, unverifiedPostgres",
+    "examples/production.yaml, postgres.url=postgresql://10.0.0.1/s?sslmode=require, unverifiedPostgres",
+    "examples/production.yaml, 'postgres.url=postgresql://db,[2001:db8::1]:5432/s', unverifiedPostgres",
+    "examples/production.yaml, defaults.config.superblock.postgres.url=postgresql://db.example.org/s,"
+        + " unverifiedPostgres",
+    "examples/production.yaml, rollups.902.sequencerUrl=http://other-team.example, plainHttp",
+    "examples/production.yaml, services.relayer-service.config.relayer.network=http://a.example, plainHttp",
+    "examples/sequencer.yaml, services.sequencer.config.superblock.sequencer.publisher=http://a.example,"
+        + " plainHttp",
     "examples/production.yaml, ingress.tls=null, ingressWithoutTls",
     "examples/production.yaml, ingress.hosts[0].host=other.example.org, ingressWithoutTls",
     "examples/production.yaml, defaults.config.superblock.security.profile=devnet, publicDevnet",
@@ -36,6 +45,9 @@ class SafeDefaultsTest {
       strings = {
         "kafka.protocol=SSL kafka.topics.users=false",
         "kafka.topics.acls=false kafka.topics.create=false",
+        "postgres.url=postgresql://db.example.org/s?sslMode=verify-ca",
+        "postgres.url=postgresql://db:5432,db.data.svc,db.data.svc.cluster.local/s",
+        "rollups.902.sequencerUrl=http://sequencer.other-team.svc:8080",
         "ingress.tls[0].hosts[0]=*.example.org"
       })
   void otherSecureSetupsNeedNoSuchValue(String values) {
