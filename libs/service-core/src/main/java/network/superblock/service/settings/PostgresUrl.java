@@ -41,6 +41,9 @@ public final class PostgresUrl {
           "sslkey",
           "sslKey");
 
+  /** The parameters with which libpq and the JDBC driver choose among several hosts. */
+  private static final List<String> TARGETS = List.of("target_session_attrs", "targetServerType");
+
   private final String database;
   private final Map<String, String> parameters;
   private final Optional<String> user;
@@ -82,6 +85,12 @@ public final class PostgresUrl {
     }
     if (!SSL_MODES.contains(parameters.getOrDefault("sslmode", "prefer"))) {
       throw new IllegalArgumentException(source + ": sslmode must be one of " + SSL_MODES);
+    }
+    for (var name : TARGETS) {
+      var target = parameters.remove(name);
+      if (target != null && !target.matches("any|read-write|primary|master")) {
+        throw new IllegalArgumentException(source + " must lead to the primary. Remove " + name);
+      }
     }
     return new PostgresUrl(
         url.group("database"),
@@ -125,25 +134,40 @@ public final class PostgresUrl {
     return Optional.ofNullable(parameters.get(name)).map(PostgresUrl::decoded);
   }
 
+  /** Returns the JDBC driver's URL. Of several hosts, it selects the primary. */
   public String jdbc() {
-    return "jdbc:" + this;
+    return "jdbc:postgresql:" + spelled(forDrivers(), name -> name);
   }
 
+  /** Returns R2DBC's URL. Of several hosts, it selects the primary. */
   public String r2dbc() {
-    return "r2dbc:" + spelled(name -> R2DBC_NAMES.getOrDefault(name, name));
+    return (hasSeveralHosts() ? "r2dbc:postgresql:failover:" : "r2dbc:postgresql:")
+        + spelled(forDrivers(), name -> R2DBC_NAMES.getOrDefault(name, name));
   }
 
   /** Returns the URL without its credentials. */
   @Override
   public String toString() {
-    return spelled(name -> name);
+    return "postgresql:" + spelled(parameters, name -> name);
   }
 
-  private String spelled(UnaryOperator<String> names) {
+  private boolean hasSeveralHosts() {
+    return database.contains(",");
+  }
+
+  private Map<String, String> forDrivers() {
+    var all = new LinkedHashMap<>(parameters);
+    if (hasSeveralHosts()) {
+      all.put("targetServerType", "primary");
+    }
+    return all;
+  }
+
+  private String spelled(Map<String, String> shown, UnaryOperator<String> names) {
     var query =
-        parameters.entrySet().stream()
+        shown.entrySet().stream()
             .map(it -> names.apply(it.getKey()) + "=" + it.getValue())
             .collect(joining("&"));
-    return "postgresql://" + database + (query.isEmpty() ? "" : "?" + query);
+    return "//" + database + (query.isEmpty() ? "" : "?" + query);
   }
 }

@@ -27,7 +27,7 @@ class PostgresUrlTest {
 
   @Test
   void spellsTheTlsParametersForEachDriver() {
-    var start = "postgresql://a,[::1]:5433/main?";
+    var start = "postgresql://[::1]:5433/main?";
     var url = PostgresUrl.parse("url", start + "sslMode=verify-full&sslrootcert=/etc/my%20ca.crt");
 
     assertThat(url.jdbc())
@@ -37,8 +37,20 @@ class PostgresUrlTest {
     assertThat(url.parameter("sslrootcert")).contains("/etc/my ca.crt");
   }
 
+  @Test
+  void bothDriversLookForThePrimaryAmongSeveralHosts() {
+    var url = PostgresUrl.parse("url", "postgresql://a,b:5433/main?target_session_attrs=read-write");
+
+    assertThat(url.jdbc()).isEqualTo("jdbc:postgresql://a,b:5433/main?targetServerType=primary");
+    assertThat(url.r2dbc())
+        .isEqualTo("r2dbc:postgresql:failover://a,b:5433/main?targetServerType=primary");
+    assertThat(url).hasToString("postgresql://a,b:5433/main");
+  }
+
   @ParameterizedTest
   @CsvSource({
+    "'postgresql://a,b/main?target_session_attrs=standby', must lead to the primary",
+    "'postgresql://a,b/main?targetServerType=secondary', must lead to the primary",
     "mysql://app:SECRET@db/main, takes postgresql://",
     "postgresql://app:SECRET@db, takes postgresql://",
     "postgresql://app:SECRET/main, takes postgresql://",

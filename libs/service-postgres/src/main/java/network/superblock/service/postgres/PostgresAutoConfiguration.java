@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.pool.ConnectionPoolConfiguration;
-import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.ConnectionFactoryOptions;
 import io.r2dbc.spi.Option;
@@ -49,7 +48,7 @@ public class PostgresAutoConfiguration {
     var pool = settings.getPool();
     var timeout = requireNonNull(pool.getMaxAcquireTime());
     return new ServicePool(
-        ConnectionPoolConfiguration.builder(ConnectionFactories.get(options.build()))
+        ConnectionPoolConfiguration.builder(PrimaryConnections.to(options.build()))
             .initialSize(pool.getInitialSize())
             .maxSize(pool.getMaxSize())
             .maxAcquireTime(timeout)

@@ -81,7 +81,7 @@ public final class PostgresSettings implements EnvironmentPostProcessor, Ordered
     // Without timeouts, an unresponsive connection would block startup and hold Flyway's lock.
     derived.put(
         "spring.flyway.url",
-        url.jdbc() + (url.jdbc().contains("?") ? "&" : "?") + "socketTimeout=20");
+        url.jdbc() + (url.jdbc().contains("?") ? "&" : "?") + "socketTimeout=20&connectTimeout=3");
     derived.put("spring.flyway.init-sqls", "SET idle_in_transaction_session_timeout = '20s'");
     derived.put("spring.flyway.user", user);
     derived.put("spring.flyway.password", password);

@@ -4,7 +4,6 @@ import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.pool.ConnectionPoolConfiguration;
 import io.r2dbc.postgresql.api.PostgresqlConnection;
 import io.r2dbc.spi.Connection;
-import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactoryOptions;
 import io.r2dbc.spi.R2dbcException;
 import io.r2dbc.spi.R2dbcTimeoutException;
@@ -90,7 +89,7 @@ public final class ReadPool {
         server.mutate().option(ConnectionFactoryOptions.STATEMENT_TIMEOUT, STATEMENT_TIMEOUT);
     this.pool =
         new ConnectionPool(
-            ConnectionPoolConfiguration.builder(ConnectionFactories.get(options.build()))
+            ConnectionPoolConfiguration.builder(PrimaryConnections.to(options.build()))
                 .initialSize(1)
                 .maxSize(SIZE)
                 .acquireRetry(0)

@@ -113,6 +113,48 @@ class FailoverIT {
   }
 
   @Test
+  void followsThePrimaryAmongSeveralHosts(@TempDir Path folder) throws IOException {
+    EmbeddedPostgres.start(PostgresOptions.keptIn(folder)).close();
+    Files.createFile(folder.resolve("data/standby.signal"));
+    try (var standby = EmbeddedPostgres.start(PostgresOptions.keptIn(folder));
+        var first = TcpProxy.to(standby.port())) {
+      var url = "postgresql://127.0.0.1:%d,127.0.0.1:%d/postgres".formatted(first.port(), line.port());
+      try (var service = RepositoriesIT.start(Map.of(PostgresSettings.URL, url), _ -> {})) {
+        awaitPrimary(service);
+
+        line.cut();
+        await().atMost(PROMISED).until(() -> troubleOf(service).contains("standby"));
+        first.routeTo(PRIMARY.port().number());
+        awaitPrimary(service);
+
+        // The first host now accepts connections, but never responds.
+        first.cut();
+        first.heal();
+        first.partition();
+        line.heal();
+        awaitPrimary(service);
+      }
+    }
+  }
+
+  private static void awaitPrimary(ConfigurableApplicationContext service) {
+    var isPrimary =
+        service
+            .getBean(DatabaseClient.class)
+            .sql("SELECT NOT pg_is_in_recovery()")
+            .mapValue(Boolean.class)
+            .one();
+    await()
+        .atMost(PROMISED)
+        .ignoreExceptions()
+        .untilAsserted(() -> {
+          assertThat(isPrimary.block(PROMISED)).isTrue();
+          assertThat(ReadPool.run(isPrimary).blockLast(PROMISED)).isTrue();
+          assertThat(troubleOf(service)).isEmpty();
+        });
+  }
+
+  @Test
   void saysAtTheStartThatItDoesNotWorkBehindAPooler(@TempDir Path folder) throws IOException {
     var program = "/usr/sbin/pgbouncer";
     assumeTrue(Files.isExecutable(Path.of(program)), "pgbouncer is missing: see CONTRIBUTING.md");
