@@ -1,5 +1,6 @@
 package network.superblock.cli.rollup;
 
+import java.util.stream.Stream;
 import static network.superblock.cli.command.RollupBridges.inVersion;
 
 import java.math.BigDecimal;
@@ -24,28 +25,43 @@ final class BridgedFunds {
   private BridgedFunds() {}
 
   /**
-   * Throws unless nothing is locked for or by a rollup. It reads only the partners' bridges, which
-   * show both directions, because the rollup itself may be down or dishonest.
+   * Throws unless nothing is locked for or by a rollup, and nothing more can be deposited. The
+   * partners' bridges show both directions, even if the rollup is dishonest. Its own wrappers show
+   * a deposit whose other leg has not run yet.
+   *
+   * @param openDeposits the reasons why a deposit may still arrive
    */
-  static void requireNoneWith(ChainId leaving, List<Side> partners) {
-    var findings = new ArrayList<String>();
+  static void requireNoneWith(Side own, List<Side> partners, List<String> openDeposits) {
+    var leaving = own.chain();
+    var findings = new ArrayList<>(openDeposits);
     for (var partner : partners) {
       for (var version : AppContracts.all(partner.mailbox())) {
-        for (var book : read(partner, version, leaving, findings).books()) {
-          if (book.amount().signum() > 0) {
-            var home = book.isWrapper() ? leaving : partner.chain();
-            var away = book.isWrapper() ? partner.chain() : leaving;
-            findings.add(
-                "Rollup %s has locked %s for rollup %s%s."
-                    .formatted(home, amountOf(book), away, inVersion(version)));
-          }
-        }
+        var books = read(partner, version, leaving, findings).books().stream();
+        findings.addAll(locked(books, partner.chain(), leaving, version));
+      }
+      for (var version : AppContracts.all(own.mailbox())) {
+        var books = read(own, version, partner.chain(), findings).books().stream();
+        var wrappers = books.filter(BridgeContract.Book::isWrapper);
+        findings.addAll(locked(wrappers, leaving, partner.chain(), version));
       }
     }
     refuseAny(
         findings,
         "funds in the bridge would be frozen unless rollup %s rejoins".formatted(leaving),
         "Let users bridge their tokens home first");
+  }
+
+  private static List<String> locked(
+      Stream<BridgeContract.Book> books, ChainId rollup, ChainId peer, AppContracts version) {
+    return books
+        .filter(book -> book.amount().signum() > 0)
+        .map(book -> {
+          var home = book.isWrapper() ? peer : rollup;
+          var away = book.isWrapper() ? rollup : peer;
+          return "Rollup %s has locked %s for rollup %s%s."
+              .formatted(home, amountOf(book), away, inVersion(version));
+        })
+        .toList();
   }
 
   /** Throws unless both bridges have locked enough for the wrappers that the other has minted. */

@@ -69,6 +69,7 @@ public final class RollupCommand {
       name = "leave",
       description = {
         "Deactivates a rollup in the registry, as its admin or as the network's owner.",
+        "The admin's first run stops deposits to the rollup, which takes two days to undo.",
         "It refuses while the bridge holds funds for or from the rollup, and lists them.",
         "Run it again until it exits with 0: only then has the rollup left the network.",
         "The admin's last run also switches the mailbox's coordinator off."
@@ -80,7 +81,7 @@ public final class RollupCommand {
           Path keyFile,
       @Option(
               names = "--node",
-              description = "the rollup's JSON-RPC, if not its registered endpoint")
+              description = "the rollup's JSON-RPC, instead of --url and its registered endpoint")
           @Nullable URI node,
       @Option(names = "--force", description = "leave even if that freezes funds in the bridge")
           boolean isForced,
@@ -104,12 +105,16 @@ public final class RollupCommand {
             "only the admin %s or the owner %s takes this rollup out"
                 .formatted(entry.admin(), owner));
       }
-      if (!isForced) {
+      var others = rollups.stream().filter(it -> it.active() && !it.chain().equals(chain)).toList();
+      if (!isForced && !others.isEmpty()) {
+        var client = node == null ? nodeOf(chain, network) : ownNode(node, chain);
+        var leaving = new Side(chain, entry.mailbox(), client);
         var partners =
-            rollups.stream()
-                .filter(it -> it.active() && !it.chain().equals(chain))
-                .map(it -> new Side(it.chain(), it.mailbox(), nodeOf(it.chain(), network)));
-        BridgedFunds.requireNoneWith(chain, partners.toList());
+            others.stream()
+                .map(it -> new Side(it.chain(), it.mailbox(), nodeOf(it.chain(), network)))
+                .toList();
+        var open = Deposits.stop(leaving, partners.stream().map(Side::chain).toList(), key, output);
+        BridgedFunds.requireNoneWith(leaving, partners, open);
       }
       var sent = l1.transact(key, registry.address(), RegistryContract.deactivate(chain));
       output.note("Deactivated the rollup in the L1 transaction " + sent);
@@ -123,8 +128,11 @@ public final class RollupCommand {
       return hasLeft("its admin runs this command too, to switch the coordinator off", output);
     }
     var url = node == null ? URI.create(entry.endpoint()) : node;
-    var own = requireChain(new NodeClient("the rollup", "--node", url), chain);
-    return switchCoordinatorOff(entry, own, key, output);
+    return switchCoordinatorOff(entry, ownNode(url, chain), key, output);
+  }
+
+  private static NodeClient ownNode(URI url, ChainId chain) {
+    return requireChain(new NodeClient("the rollup", "--node", url), chain);
   }
 
   /**

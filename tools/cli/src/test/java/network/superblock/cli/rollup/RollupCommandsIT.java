@@ -177,10 +177,11 @@ class RollupCommandsIT {
       network.canned.put(
           "/api/v1/rollups", StubResponses.registry(StubResponses.rollup(7, true, true, MAILBOX)));
       network.canned.put("/api/v1/rollups/suspended-pairs", "[{'chainIds':[7,8],'resetBy':[]}]");
+      network.nodes.put("/rpc/7", l2Node.rpc());
       var leave = "leave --chain 7 --url " + network.url() + onL1();
       var reset = "reset-roots --partner 8 --node " + l2Node.rpc() + " --url " + network.url();
 
-      assertThat(run(leave, ADMIN).err()).contains("cannot read the bridge of rollup 8", "--force");
+      assertThat(run(leave, OWNER).err()).contains("cannot read the bridge of rollup 8", "--force");
       assertThat(run(reset, ADMIN).err()).contains("cannot read the bridge of rollup 8", "--force");
       assertThat(run(reset + " --partner-node " + l1Node.rpc(), ADMIN).err())
           .contains("has the chain 1");
@@ -216,6 +217,61 @@ class RollupCommandsIT {
       assertThat(run(reset, ADMIN).code()).isZero();
       assertThat(l2.read(MAILBOX, MailboxContract.resets(PARTNER))).isOne();
       assertThat(run(leave + " --force", OWNER).err()).contains("Deactivated");
+    }
+  }
+
+  @Test
+  void aLeaveStopsDepositsBeforeItCallsL1() throws IOException {
+    try (var partnerNode = anvil(PARTNER.value());
+        var network = new NodeProxy()) {
+      assertThat(join(ADMIN, permit("standalone")).code()).isZero();
+      var _ = joinPartner(partnerNode);
+      deployVersion1(l2);
+      network.canned.put(
+          "/api/v1/rollups", StubResponses.registry(StubResponses.rollup(7, true, true, MAILBOX)));
+      network.nodes.put("/rpc/8", partnerNode.rpc());
+      var leave = "leave --chain 7 --url " + network.url() + onL1();
+      assertThat(run(leave, ADMIN).err()).contains("cannot stop the deposits to rollup 7");
+      network.nodes.put("/rpc/7", l2Node.rpc());
+      assertThat(run(leave, OWNER).err()).contains("Rollup 7 still takes deposits");
+
+      // The partner has not run its leg of this deposit yet, so only the rollup itself shows it.
+      mintEther(l2, BRIDGE, PARTNER, 5);
+      lockEther(l2, BRIDGE, PARTNER, 1);
+      assertThat(run(leave, ADMIN).err())
+          .contains("Rollup 8 has locked 0.000000000000000005 ether for rollup 7");
+
+      assertThat(l1.read(registry, RegistryContract.rollups())).allMatch(RegisteredRollup::active);
+      for (var version : AppContracts.all(MAILBOX)) {
+        var wrapper = version.wrapperOf(PARTNER, Address.ZERO);
+        assertThat(l2.read(version.bridge(), BridgeContract.bookOf(PARTNER, wrapper)).limit()).isZero();
+      }
+      assertThat(l2.read(BRIDGE, BridgeContract.etherLimit())).isZero();
+      assertThat(l2.read(BRIDGE, BridgeContract.bookOf(PARTNER, Address.ZERO)).limit())
+          .as("the rollup's own ether may still come home")
+          .isPositive();
+      var height = l2.height();
+      assertThat(run(leave, ADMIN).err()).doesNotContain("Stopped");
+      assertThat(run(leave, OWNER).err()).doesNotContain("still takes deposits");
+      assertThat(l2.height()).isEqualTo(height);
+    }
+  }
+
+  @Test
+  void aRollupWithoutFundsIsDeactivatedOnceItTakesNoDeposits() throws IOException {
+    try (var partnerNode = anvil(PARTNER.value());
+        var network = new NodeProxy()) {
+      assertThat(join(ADMIN, permit("standalone")).code()).isZero();
+      var _ = joinPartner(partnerNode);
+      l2.transact(ADMIN, BRIDGE, BridgeContract.setUnlimitedByDefault(true));
+      network.canned.put(
+          "/api/v1/rollups", StubResponses.registry(StubResponses.rollup(7, true, true, MAILBOX)));
+      network.nodes.put("/rpc/8", partnerNode.rpc());
+
+      var leave = "leave --chain 7 --node " + l2Node.rpc() + " --url " + network.url() + onL1();
+
+      assertThat(run(leave, ADMIN).err()).containsSubsequence("Stopped", "Deactivated");
+      assertThat(l2.read(BRIDGE, BridgeContract.unlimitedByDefault())).isFalse();
     }
   }
 
