@@ -109,7 +109,11 @@ services:
     <<: *server
     image: prom/prometheus:v2.55.1
     ports: ["127.0.0.1:9090:9090"]
-    volumes: ["./deploy/prometheus:/etc/prometheus:ro", "prometheus:/prometheus"]
+    volumes:
+      - ./deploy/prometheus:/etc/prometheus:ro
+      # prometheus.yml names this file by its relative path.
+      - ./helm/superblock/files/rules.yml:/helm/superblock/files/rules.yml:ro
+      - prometheus:/prometheus
   grafana:
     <<: *server
     image: grafana/grafana:11.3.0
@@ -118,7 +122,7 @@ services:
     volumes:
       - ./deploy/compose/grafana/datasource.yml:/etc/grafana/provisioning/datasources/superblock.yml:ro
       - ./deploy/compose/grafana/dashboards.yml:/etc/grafana/provisioning/dashboards/superblock.yml:ro
-      - ./deploy/grafana:/var/lib/grafana/dashboards:ro
+      - ./helm/superblock/files/dashboards:/var/lib/grafana/dashboards:ro
 
 # These hold one network. Keep all of them or none.
 volumes:

@@ -99,7 +99,6 @@
         <directory>${project.basedir}</directory>
         <includes>
           <include>prometheus/**</include>
-          <include>grafana/**</include>
         </includes>
       </resource>
     </resources>

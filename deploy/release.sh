@@ -23,7 +23,7 @@ needs_line CHANGELOG.md "## $version"
 rm -rf "$out" && mkdir -p "$out"
 cp ./*/target/*-"$version"-exec.jar tools/cli/target/superblock.jar target/bom.json LICENSE CHANGELOG.md "$out"
 deploy/devnet-archive.sh "$out"
-tar -czf "$out/superblock-$version.tgz" --dereference -C helm superblock
+tar -czf "$out/superblock-$version.tgz" -C helm superblock
 (cd sdk/typescript && npm ci && npm run build && npm pack --pack-destination "$out")
 cd "$out"
 node -e 'for (const { group, name, version, licenses } of require("./bom.json").components) {

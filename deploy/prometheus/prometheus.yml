@@ -1,7 +1,7 @@
 global:
   scrape_interval: 5s
 rule_files:
-  - rules.yml
+  - ../../helm/superblock/files/rules.yml
 scrape_configs:
   - job_name: superblock
     metrics_path: /actuator/prometheus

@@ -1,5 +1,5 @@
 # What each alert of rules.yml fires at, and what it is silent about. Run by promtool.
-rule_files: [rules.yml]
+rule_files: [../../helm/superblock/files/rules.yml]
 evaluation_interval: 5s
 tests:
   - name: no replica leads

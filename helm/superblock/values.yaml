@@ -1,4 +1,5 @@
 # ChartReadmeTest generates README.md from the comments that begin with "--".
+enabled: true # -- Only for the `condition` with which a parent chart switches this one off
 nameOverride: "" # -- Replaces the chart's name in names and labels
 fullnameOverride: "" # -- Replaces the prefix of all names
 imagePullSecrets: [] # -- Secrets for a private registry
@@ -130,7 +131,9 @@ networkPolicy:
   clients: [] # -- Peers that may use HTTP. Empty: the release's namespace
   monitoring: [] # -- Peers that read metrics, on the same port. If both are empty: the whole cluster
   opNodes: [] # -- Peers that may use a sequencer's Engine API: op-node and op-batcher. Empty: the release's namespace
-  egressPorts: [443, 8545] # -- More ports, besides those of the URLs that Helm sees in the values and the Secret
+  # Helm sees no Secret under Argo CD or in `helm template`. Unless you list the nodes' ports here, a pod with a URL
+  # from such a Secret may connect to any TCP port.
+  egressPorts: null # -- More ports, besides those of the URLs that Helm sees. Unset: 443, 8545, and any for unseen URLs
 serviceAccount:
   annotations: {} # -- Annotations of the pods' ServiceAccount
 serviceMonitor: { enabled: false, interval: 15s, labels: {} } # -- Metrics for the Prometheus operator

@@ -17,18 +17,11 @@
 {{ regexReplaceAll `[-_]|\.?\[(n|[0-9]+)\]|\.(<key>|[0-9]+\b)` (lower .) "" }}
 {{- end }}
 
-{{/* The type of each of our settings by its canonical name, in JSON. The source is the generated reference. */}}
+{{/* The type of each of our settings by its canonical name, in JSON. ReferenceTest generates the source. */}}
 {{- define "superblock.settingTypes" -}}
 {{- $types := dict }}
-{{- $prefix := "" }}
-{{- range .Files.Lines "files/settings.md" }}
-  {{- if hasPrefix "## " . }}
-    {{- $prefix = trimPrefix "## " . }}
-  {{- else if hasPrefix "| `" . }}
-    {{- $cells := replace "`" "" . | splitList "|" }}
-    {{- $name := include "superblock.canonicalName" (print $prefix "." (index $cells 1 | trim)) }}
-    {{- $_ := set $types $name (index $cells 2 | trim) }}
-  {{- end }}
+{{- range $name, $type := .Files.Get "files/settings.json" | fromJson }}
+  {{- $_ := set $types (include "superblock.canonicalName" $name) $type }}
 {{- end }}
 {{- toJson $types }}
 {{- end }}

@@ -1,4 +1,7 @@
 {{- /* Refuses the mistakes that values.schema.json cannot see. This file renders nothing. */}}
+{{- if eq (toString .Values.enabled) "false" }}
+  {{- fail "enabled=false works only in a parent chart whose dependency has it as its condition." }}
+{{- end }}
 {{- $types := include "superblock.settingTypes" . | fromJson }}
 {{- range include "superblock.scalars" (list "" (omit .Values "global")) | splitList "\n" | compact }}
   {{- $scalar := fromJsonArray . }}

@@ -1,7 +1,7 @@
 {{- /* The ports of DNS, Kafka and every URL that leads out of the release, in JSON: (list $ <services>). */}}
 {{- define "superblock.egressPorts" -}}
 {{- $root := first . }}
-{{- $ports := concat (list 53) $root.Values.networkPolicy.egressPorts }}
+{{- $ports := concat (list 53) (include "superblock.listedPorts" $root | fromJsonArray) }}
 {{- $ports = concat $ports (include "superblock.kafkaPorts" $root | fromJsonArray) }}
 {{- $secrets := include "superblock.secrets" $root | fromJson }}
 {{- $texts := list }}
@@ -34,6 +34,25 @@
   {{- $ports = append $ports (regexFind `:[0-9]+$` . | trimPrefix ":" | default 5432) }}
 {{- end }}{{ end }}
 {{- toStrings $ports | uniq | sortAlpha | toJson }}
+{{- end }}
+
+{{- define "superblock.listedPorts" -}}
+{{- $listed := .Values.networkPolicy.egressPorts }}
+{{- kindIs "invalid" $listed | ternary (list 443 8545) $listed | toStrings | toJson }}
+{{- end }}
+
+{{- /* The pods that read a node's URL from a Secret that Helm cannot see, in JSON: (list $ <services>). */}}
+{{- define "superblock.podsWithUnseenUrls" -}}
+{{- $root := first . }}
+{{- $secrets := include "superblock.secrets" $root | fromJson }}
+{{- $pods := deepCopy (last .) }}
+{{- if $root.Values.audit.rollups }}{{ $_ := set $pods "audit" (dict "variables" (list "audit-l1-url")) }}{{ end }}
+{{- $names := list }}
+{{- range $name, $pod := $pods }}{{ range $pod.variables }}{{ if hasSuffix "-url" . }}
+  {{- $key := include "superblock.key" (list $root .) | fromJson }}
+  {{- if not (dig "data" $key.name $key.key "" $secrets) }}{{ $names = append $names $name }}{{ end }}
+{{- end }}{{ end }}{{ end }}
+{{- uniq $names | toJson }}
 {{- end }}
 
 {{- define "superblock.kafkaPorts" -}}
@@ -115,6 +134,20 @@ spec:
   policyTypes: [Ingress, Egress]
   ingress: [{ ports: [{ port: p2p, protocol: TCP }] }]
   # Peers may listen on any port.
+  egress: [{ ports: [{ port: 1, endPort: 65535, protocol: TCP }] }]
+{{- end }}
+{{- $unseen := include "superblock.podsWithUnseenUrls" (list . $services) | fromJsonArray }}
+{{- if and $unseen (kindIs "invalid" $policy.egressPorts) }}
+---
+# Helm cannot see the URLs of these pods' nodes. Setting networkPolicy.egressPorts removes this policy.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+{{ include "superblock.metadata" (list . "unknown-ports") }}
+spec:
+  podSelector:
+    matchLabels: {{- include "superblock.selector" (list . "") | nindent 6 }}
+    matchExpressions: [{ key: app.kubernetes.io/component, operator: In, values: {{ toJson $unseen }} }]
+  policyTypes: [Egress]
   egress: [{ ports: [{ port: 1, endPort: 65535, protocol: TCP }] }]
 {{- end }}
 {{- end }}

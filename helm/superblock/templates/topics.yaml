@@ -60,7 +60,7 @@ spec:
     - ports:
         - { port: 53, protocol: UDP }
         {{- $ports := include "superblock.kafkaPorts" . | fromJsonArray }}
-        {{- range concat (list 53) $ports .Values.networkPolicy.egressPorts }}
+        {{- range concat (list 53) $ports (include "superblock.listedPorts" . | fromJsonArray) }}
         - { port: {{ . }}, protocol: TCP }
         {{- end }}
 {{- end }}

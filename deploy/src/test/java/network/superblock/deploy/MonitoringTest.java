@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 class MonitoringTest {
 
   private static final Pattern METRIC = Pattern.compile("\\b(superblock|kafka|p2p)_[a-z0-9_]+");
-  private static final Path RULES = Path.of("prometheus/rules.yml");
+  private static final Path RULES = Path.of("../helm/superblock/files/rules.yml");
 
   @Test
   void everyAlertSaysWhatIsWrongAndWhatToDo() {
@@ -49,7 +49,7 @@ class MonitoringTest {
   @Test
   void everyMetricOfADashboardIsExported() throws IOException {
     var exported = ExportedMetrics.names();
-    try (var files = Files.list(Path.of("grafana"))) {
+    try (var files = Files.list(RULES.resolveSibling("dashboards"))) {
       for (var file : files.toList()) {
         var board = JsonMapper.shared().readTree(ExportedMetrics.text(file));
         assertThat(board.path("panels").size()).as(file.toString()).isPositive();

@@ -96,7 +96,7 @@ class RulesIT {
   }
 
   private static Set<String> alerts() {
-    return YamlFile.read(PROMETHEUS.resolve("rules.yml"))
+    return YamlFile.read(Path.of("../helm/superblock/files/rules.yml"))
         .path("groups")
         .valueStream()
         .flatMap(group -> group.path("rules").valueStream())

@@ -323,6 +323,9 @@ class ChartTest {
     var labels = Chart.production().pod("relayer-service").at("/metadata/labels");
     assertThat(Chart.production().of("NetworkPolicy"))
         .filteredOn(policy -> selects(policy.at("/spec/podSelector/matchLabels"), labels))
+        .filteredOn(policy ->
+            policy.at("/spec/podSelector/matchExpressions").valueStream()
+                .allMatch(it -> it.path("values").valueStream().anyMatch(labels.path(it.path("key").asString())::equals)))
         .map(Chart::name)
         .containsExactly("one-superblock");
   }
@@ -331,10 +334,10 @@ class ChartTest {
   void rulesAndDashboardsAreTheRepositorys() {
     var production = Chart.production();
     assertThat(production.of("PrometheusRule").getFirst().path("spec"))
-        .isEqualTo(YamlFile.read(Path.of("prometheus/rules.yml")));
+        .isEqualTo(YamlFile.read(Chart.DIRECTORY.resolve("files/rules.yml")));
     var board = production.named("ConfigMap", "one-superblock-dashboard-slots");
     assertThat(JsonMapper.shared().readTree(board.at("/data/slots.json").asString()))
-        .isEqualTo(JsonMapper.shared().readTree(YamlFile.text(Path.of("grafana/slots.json"))));
+        .isEqualTo(JsonMapper.shared().readTree(YamlFile.text(Chart.DIRECTORY.resolve("files/dashboards/slots.json"))));
   }
 
   @Test

@@ -173,7 +173,7 @@ public final class RecordedMetrics {
   /** Finds the alert rules file by searching upwards from the module's directory. */
   private static Path rulesFile() {
     return Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
-        .map(folder -> folder.resolve("deploy/prometheus/rules.yml"))
+        .map(folder -> folder.resolve("helm/superblock/files/rules.yml"))
         .filter(Files::exists)
         .findFirst()
         .orElseThrow();

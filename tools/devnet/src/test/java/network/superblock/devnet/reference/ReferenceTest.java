@@ -1,5 +1,6 @@
 package network.superblock.devnet.reference;
 
+import java.util.StringJoiner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,9 +13,27 @@ import picocli.CommandLine;
 /** Only this module sees all commands and all services, so it keeps their pages up to date. */
 class ReferenceTest {
 
+  private static final Path REFERENCE = Path.of("../../docs/reference");
+
   @Test
   void thePageOfSettingsIsUpToDate() throws Exception {
-    check("settings.md", SettingsPage.text());
+    check(REFERENCE.resolve("settings.md"), SettingsPage.text());
+  }
+
+  /** The chart checks a service's settings by these types, and cannot read outside its folder. */
+  @Test
+  void theChartsTypesOfSettingsAreUpToDate() throws Exception {
+    var types = new StringJoiner(",\n", "{\n", "\n}\n");
+    var prefix = "";
+    for (var line : SettingsPage.text().lines().toList()) {
+      if (line.startsWith("## ")) {
+        prefix = line.substring("## ".length());
+      } else if (line.startsWith("| `")) {
+        var cells = line.replace("`", "").split("\\|", -1);
+        types.add("  \"%s.%s\": \"%s\"".formatted(prefix, cells[1].strip(), cells[2].strip()));
+      }
+    }
+    check(Path.of("../../helm/superblock/files/settings.json"), types.toString());
   }
 
   @Test
@@ -23,7 +42,7 @@ class ReferenceTest {
     page.append("This page is generated from each command's `--help`.\n");
     page.append("A command has the exit codes of `superblock` unless it lists its own.\n");
     describe(SuperblockCommand.commandLine(), 0, page);
-    check("cli.md", page.toString());
+    check(REFERENCE.resolve("cli.md"), page.toString());
   }
 
   private static void describe(CommandLine command, int depth, StringBuilder page) {
@@ -41,8 +60,7 @@ class ReferenceTest {
     }
   }
 
-  private static void check(String name, String text) throws IOException {
-    var page = Path.of("../../docs/reference", name);
+  private static void check(Path page, String text) throws IOException {
     if ("write".equals(System.getProperty("reference"))) {
       Files.writeString(page, text);
     }
