@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.reactive.result.method.RequestMappingInfo;
@@ -12,7 +13,8 @@ import org.springframework.web.server.ServerWebExchange;
 
 /**
  * Refuses a query parameter that one of our controllers does not declare with {@link RequestParam}.
- * Spring would ignore it, so a misspelt filter would return the unfiltered list.
+ * Spring would ignore it, so a misspelt filter would return the unfiltered list. A web page is
+ * exempt, because its script reads the query.
  */
 final class KnownParameters extends RequestMappingHandlerMapping {
 
@@ -29,6 +31,7 @@ final class KnownParameters extends RequestMappingHandlerMapping {
     super.handleMatch(mapping, method, exchange);
     var request = exchange.getRequest();
     if (request.getQueryParams().isEmpty()
+        || mapping.getProducesCondition().getProducibleMediaTypes().contains(MediaType.TEXT_HTML)
         || !method.getBeanType().getName().startsWith("network.superblock.")
         || OF_PREVIOUS_CONSOLE
             .matcher(request.getPath().value() + "?" + request.getURI().getRawQuery())
