@@ -324,8 +324,13 @@ class ChartTest {
     assertThat(Chart.production().of("NetworkPolicy"))
         .filteredOn(policy -> selects(policy.at("/spec/podSelector/matchLabels"), labels))
         .filteredOn(policy ->
-            policy.at("/spec/podSelector/matchExpressions").valueStream()
-                .allMatch(it -> it.path("values").valueStream().anyMatch(labels.path(it.path("key").asString())::equals)))
+            policy
+                .at("/spec/podSelector/matchExpressions")
+                .valueStream()
+                .allMatch(it ->
+                    it.path("values")
+                        .valueStream()
+                        .anyMatch(labels.path(it.path("key").asString())::equals)))
         .map(Chart::name)
         .containsExactly("one-superblock");
   }
@@ -337,7 +342,9 @@ class ChartTest {
         .isEqualTo(YamlFile.read(Chart.DIRECTORY.resolve("files/rules.yml")));
     var board = production.named("ConfigMap", "one-superblock-dashboard-slots");
     assertThat(JsonMapper.shared().readTree(board.at("/data/slots.json").asString()))
-        .isEqualTo(JsonMapper.shared().readTree(YamlFile.text(Chart.DIRECTORY.resolve("files/dashboards/slots.json"))));
+        .isEqualTo(
+            JsonMapper.shared()
+                .readTree(YamlFile.text(Chart.DIRECTORY.resolve("files/dashboards/slots.json"))));
   }
 
   @Test

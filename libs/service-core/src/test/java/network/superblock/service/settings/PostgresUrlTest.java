@@ -39,7 +39,8 @@ class PostgresUrlTest {
 
   @Test
   void bothDriversLookForThePrimaryAmongSeveralHosts() {
-    var url = PostgresUrl.parse("url", "postgresql://a,b:5433/main?target_session_attrs=read-write");
+    var url =
+        PostgresUrl.parse("url", "postgresql://a,b:5433/main?target_session_attrs=read-write");
 
     assertThat(url.jdbc()).isEqualTo("jdbc:postgresql://a,b:5433/main?targetServerType=primary");
     assertThat(url.r2dbc())

@@ -41,7 +41,7 @@ final class PrimaryConnections implements ConnectionFactory {
       return ConnectionFactories.get(options);
     }
     return new PrimaryConnections(
-        Stream.of(names.split(","))
+        Stream.of(names.split(",", -1))
             .map(name ->
                 ConnectionFactoryOptions.builder()
                     .from(options, option -> !option.equals(PROTOCOL))

@@ -118,7 +118,8 @@ class FailoverIT {
     Files.createFile(folder.resolve("data/standby.signal"));
     try (var standby = EmbeddedPostgres.start(PostgresOptions.keptIn(folder));
         var first = TcpProxy.to(standby.port())) {
-      var url = "postgresql://127.0.0.1:%d,127.0.0.1:%d/postgres".formatted(first.port(), line.port());
+      var url =
+          "postgresql://127.0.0.1:%d,127.0.0.1:%d/postgres".formatted(first.port(), line.port());
       try (var service = RepositoriesIT.start(Map.of(PostgresSettings.URL, url), _ -> {})) {
         awaitPrimary(service);
 

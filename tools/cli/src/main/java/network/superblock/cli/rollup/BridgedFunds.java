@@ -1,12 +1,12 @@
 package network.superblock.cli.rollup;
 
-import java.util.stream.Stream;
 import static network.superblock.cli.command.RollupBridges.inVersion;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.stream.Stream;
 import network.superblock.cli.command.BridgeBooks;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.contracts.AppContracts;

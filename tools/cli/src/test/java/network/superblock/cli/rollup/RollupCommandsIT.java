@@ -244,7 +244,8 @@ class RollupCommandsIT {
       assertThat(l1.read(registry, RegistryContract.rollups())).allMatch(RegisteredRollup::active);
       for (var version : AppContracts.all(MAILBOX)) {
         var wrapper = version.wrapperOf(PARTNER, Address.ZERO);
-        assertThat(l2.read(version.bridge(), BridgeContract.bookOf(PARTNER, wrapper)).limit()).isZero();
+        assertThat(l2.read(version.bridge(), BridgeContract.bookOf(PARTNER, wrapper)).limit())
+            .isZero();
       }
       assertThat(l2.read(BRIDGE, BridgeContract.etherLimit())).isZero();
       assertThat(l2.read(BRIDGE, BridgeContract.bookOf(PARTNER, Address.ZERO)).limit())

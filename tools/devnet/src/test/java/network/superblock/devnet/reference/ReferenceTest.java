@@ -1,11 +1,11 @@
 package network.superblock.devnet.reference;
 
-import java.util.StringJoiner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.StringJoiner;
 import network.superblock.devnet.cli.SuperblockCommand;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
