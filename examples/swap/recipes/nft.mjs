@@ -18,8 +18,8 @@ const symbol = await read(b, { ...tickets, address: left.token }, 'symbol');
 console.log(`The ticket costs ${formatEther(spent)} ether. ${left.amount} ${symbol} would stay on rollup ${B}.`);
 
 const route = await a.buildRoute({ ...purchase, calls: () => [buy, onTickets('sendToPeer', id, me)] });
-const { fee } = await a.quoteOrder({ ...route.order(), onchain: true });
 const receive = { chainId: A, token: ticketsOnA.address, atLeast: 1n };
+const { fee } = await a.quoteOrder({ ...route.order(), receive, onchain: true });
 const order = await a.buildOpenOrder({ ...route.order(), receive, maxFee: fee });
 const hash = await a.sendTransaction({ ...order.calls[0], chain: a.chain });
 await a.waitForOpenOrder({ ...order, hash });

@@ -3,7 +3,7 @@ import type { Address } from 'viem';
 import { createConfig, http, injected } from 'wagmi';
 import deployment from './deployment.json';
 
-export const network = { ...devnet, url: deployment.url, storage: localStorage };
+export const network = { ...devnet, url: deployment.url };
 export const a = defineRollup(network, 77777);
 export const b = defineRollup(network, 88888);
 

@@ -1,4 +1,4 @@
-import { NoReserveError, XtFailedError, explorerUrl, parseAmount } from '@superblock/sdk';
+import { NoReserveError, OrderRefusedError, XtFailedError, explorerUrl, parseAmount } from '@superblock/sdk';
 import { QueryClient, QueryClientProvider, skipToken, useMutation, useQuery } from '@tanstack/react-query';
 import { type ComponentProps, useState } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -13,6 +13,7 @@ type Payment = { paid: string; setPaid: (paid: string) => void };
 const GOLD = { symbol: 'GOLD', decimals: 18, least: parseEther('0.01') };
 const ETH = { symbol: 'ETH', decimals: 18 };
 const REQUOTE_MILLIS = 15_000;
+const STILL_VALID = 'Your order may still run until it expires. If you swap again, only one of the two can run.';
 
 const queries = new QueryClient({ defaultOptions: { queries: { retry: false } } });
 
@@ -23,17 +24,19 @@ function refresh() {
 }
 
 function explain(error: Error): string {
-  const revert = error instanceof XtFailedError ? error.revert : undefined;
+  const isSigned = error instanceof OrderRefusedError;
+  const revert = isSigned || error instanceof XtFailedError ? error.revert : undefined;
+  const effect = isSigned ? STILL_VALID : 'Nothing was swapped.';
   if (revert?.errorName === 'ReturnedTooLittle') {
     const [offered, wanted] = (revert.args as bigint[]).map(shown);
-    return `You would get only ${offered} ETH, and you asked for at least ${wanted}. Nothing was swapped.`;
+    return `You would get only ${offered} ETH, and you asked for at least ${wanted}. ${effect}`;
   }
   const lack = revert?.errorName === 'TooLittleStock'
     ? { needed: revert.args[2] as bigint, stock: revert.args[3] as bigint }
     : error instanceof NoReserveError && error.liquidity;
   if (lack) {
     const [needed, stock] = [shown(lack.needed), shown(lack.stock)];
-    return `A reserve has only ${stock} of liquidity, but this swap needs ${needed}. Try a smaller amount.`;
+    return `A reserve has only ${stock} of liquidity, but this swap needs ${needed}. Try a smaller amount. ${effect}`;
   }
   return error instanceof BaseError ? error.shortMessage : error.message;
 }
@@ -44,7 +47,7 @@ function shown(amount: bigint): string {
 
 /** Signs a swap and follows it. It resumes a swap that the user signed before a reload or a change of account. */
 function useSwap(user: Address) {
-  const [signed, setSigned] = useState(() => clientOf(user).getPendingOrders().at(-1));
+  const [signed, setSigned] = useState(() => clientOf(user).getPendingOrders().filter((it) => 'permit' in it).at(-1));
   const signing = useMutation({
     mutationFn: (terms: Parameters<typeof sign>) => sign(...terms),
     onMutate: () => setSigned(undefined),

@@ -7,9 +7,9 @@ import type { TimeoutOptions } from './http.js';
 import * as check from './input.js';
 import { type MigrateParameters, migrateWrapper } from './migrate.js';
 import { type Network, versionOf } from './network.js';
-import { type OpenOrder, type RefundOptions, buildOpenOrder } from './open.js';
+import { type OpenOptions, type OpenOrder, type RefundOptions, buildOpenOrder } from './open.js';
 import { type SentOrder, type SignedOrder, sendOrder, signOrder, waitForOrder } from './order.js';
-import { getPendingOrders } from './pending.js';
+import { type PendingOrder, getPendingOrders } from './pending.js';
 import { type OrderQuote, quoteOrder } from './quote.js';
 import { type Route, type RouteParameters, type RouteQuote, buildRoute, quoteRoute } from './route.js';
 import type { OrderParameters } from './terms.js';
@@ -23,7 +23,8 @@ type FunctionName<abi extends Abi> = ContractFunctionName<abi, 'nonpayable' | 'p
 
 export type SuperblockActions = {
   /**
-   * Simulates the calls together, and validates the transactions that the network proposes for them.
+   * Simulates the calls together, and validates the transactions that the network proposes for them. Each result is
+   * another xT, also for equal calls.
    *
    * @returns the unsigned transactions, for `signXt`.
    * @example
@@ -165,8 +166,8 @@ export type SuperblockActions = {
   migrateWrapper(parameters: MigrateParameters & WaitOptions): Promise<CommittedXt & { wrapper: Address }>;
 
   /**
-   * Simulates an order before the user signs or opens it. It throws `XtFailedError` if the app's call would fail, and
-   * `RequestFailedError` if the relayer would refuse the order.
+   * Simulates an order before the user signs or opens it. It throws `XtFailedError` if the app's call would fail or
+   * would miss `receive`, and `RequestFailedError` if the relayer would refuse the order.
    *
    * @returns the app's return value and the relayer's fee.
    * @example
@@ -182,6 +183,8 @@ export type SuperblockActions = {
     parameters: OrderParameters<abi, name> & {
       /** Quotes an order for `buildOpenOrder`, which may spend ether. */
       onchain?: boolean;
+      /** Accepts a `receive` that the order would miss now. */
+      limitOrder?: boolean;
     },
   ): Promise<OrderQuote<abi, name>>;
 
@@ -206,7 +209,7 @@ export type SuperblockActions = {
 
   /**
    * Gives an order to the relayer. Unless it is signed already, the user signs it first. If a response is lost, it
-   * sends the same order again until the relayer responds.
+   * sends the same order again until the relayer responds. It throws `OrderRefusedError` if the relayer refuses it.
    *
    * @returns the order and its first xT, for `waitForOrder`.
    * @example
@@ -225,27 +228,28 @@ export type SuperblockActions = {
 
   /**
    * Resubmits the order until one of its xTs reaches the status `until`, or until the relayer refuses it. It needs only
-   * `signed`, so it also resumes after a `WaitTimeoutError`.
+   * `signed`, so it also resumes after a `WaitTimeoutError`. It follows an on-chain order from `getPendingOrders` as
+   * `waitForOpenOrder` does.
    *
    * @returns the xT that has committed, and the app's return data.
    * @example
    * const { xtId, returned } = await client.waitForOrder(sent);
    */
-  waitForOrder(parameters: { signed: SignedOrder; xtId?: Hash; abi?: Abi } & WaitOptions): Promise<CommittedOrder>;
+  waitForOrder(parameters: { signed: PendingOrder; xtId?: Hash; abi?: Abi } & WaitOptions): Promise<CommittedOrder>;
 
   /**
-   * Lists the signed orders of the client's account whose outcome no `waitForOrder` has reported, also from before a
-   * reload. It needs a `storage` in the network, and makes no request.
+   * Lists the signed and on-chain orders of the client's account whose outcome no wait has reported, also from before a
+   * reload and from other tabs. It reads the network's `storage`, and makes no request.
    *
    * @returns the orders, the oldest first.
    * @example
    * for (const signed of client.getPendingOrders()) await client.waitForOrder({ signed });
    */
-  getPendingOrders(): SignedOrder[];
+  getPendingOrders(): PendingOrder[];
 
   /**
    * Builds the ordinary calls with which any wallet opens an order on chain and puts its input in escrow. It checks the
-   * order and the relayer's fees as `signOrder` does. Nothing is signed or sent.
+   * order and the relayer's fees as `signOrder` does, and stores the order. Nothing is signed or sent.
    *
    * @returns the calls, for `sendTransaction`, `sendCalls`, a Safe's batch or a user operation.
    * @example
@@ -254,13 +258,13 @@ export type SuperblockActions = {
    * await client.sendCalls({ calls: order.calls });
    */
   buildOpenOrder<const abi extends Abi, name extends FunctionName<abi>>(
-    parameters: OrderParameters<abi, name> & RefundOptions & TimeoutOptions,
+    parameters: OrderParameters<abi, name> & OpenOptions & RefundOptions & TimeoutOptions,
   ): Promise<OpenOrder>;
 
   /**
-   * Waits until an on-chain order's xT reaches the status `until`. It throws `OrderRefundedError` if the order was
-   * refunded instead, and `OrderNotOpenedError` if the transaction has not opened it. Pass the result of
-   * `buildOpenOrder`, a transaction's `hash`, or both.
+   * Waits until the rollup shows an on-chain order as filled, and its xT has reached the status `until`. It throws
+   * `OrderRefundedError` if the order was refunded instead, and `OrderNotOpenedError` if the transaction has not opened
+   * it. Pass the result of `buildOpenOrder`, a transaction's `hash`, or both.
    *
    * @returns the xT that has committed, and the app's return data.
    * @example
@@ -301,7 +305,7 @@ export function superblockActions(network: Network) {
       quoteOrder(client, network, parameters as OrderParameters).catch(throwPrintable) as Promise<never>,
     signOrder: (parameters) => signOrder(client, network, parameters as OrderParameters).catch(throwPrintable),
     sendOrder: (parameters) => sendOrder(client, network, parameters as OrderParameters).catch(throwPrintable),
-    waitForOrder: (parameters) => waitForOrder(network, parameters).catch(throwPrintable),
+    waitForOrder: (parameters) => waitForOrder(client, network, parameters).catch(throwPrintable),
     getPendingOrders: () => getPendingOrders(client, network),
     buildOpenOrder: (parameters) =>
       buildOpenOrder(client, network, parameters as OrderParameters).catch(throwPrintable),

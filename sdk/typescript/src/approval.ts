@@ -89,8 +89,9 @@ async function askWallet(wallet: Client, rollup: PublicClient, need: Need): Prom
     const approval = signature && { ...permit.terms, signature };
     if (approval && await takesPermit(rollup, need, approval)) return approval;
   }
+  if (await allowanceOf(rollup, need) >= need.amount) return undefined;
   const values = await approvalsFor(rollup, need, 'Permit2', [maxUint256, need.amount]);
-  if (values.length > 0 && !permit && kind === 'plain') await requireEther(wallet, rollup, need);
+  if (!permit && kind === 'plain') await requireEther(wallet, rollup, need);
   for (const value of values) await approve(wallet, rollup, need, value);
   return undefined;
 }
@@ -103,12 +104,11 @@ async function askWallet(wallet: Client, rollup: PublicClient, need: Need): Prom
  */
 export async function approvalsFor(
   rollup: PublicClient,
-  need: Allowance & { amount: bigint },
+  need: Allowance,
   spenderName: string,
   wanted: bigint[],
 ): Promise<bigint[]> {
   const old = await allowanceOf(rollup, need);
-  if (old >= need.amount) return [];
   let cause: BaseError | undefined;
   const takes = (...args: [Address, bigint]) => rollup.call({
     account: need.owner, to: need.token, data: encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args }),

@@ -33,10 +33,13 @@ export class XtFailedError extends BaseError {
   readonly xtId?: Hash;
   /** How the xT ended; absent if it failed in a simulation. */
   readonly status?: XtStatus;
-  /** The order, if the user has signed one. It stays valid until its deadline. */
+  /** The order, if the user has signed one. Its deadline has passed. */
   readonly signed?: SignedOrder;
 
-  constructor({ reason, xtId, status }: { reason?: Reason; xtId?: Hash; status?: XtStatus }, abi: Abi = []) {
+  constructor(
+    { reason, xtId, status, advice }: { reason?: Reason; xtId?: Hash; status?: XtStatus; advice?: string },
+    abi: Abi = [],
+  ) {
     const decoded = reason?.revertData && decode(reason.revertData, abi);
     const chainIds = reason?.chains ?? [];
     const call = reason?.failedCall;
@@ -48,7 +51,7 @@ export class XtFailedError extends BaseError {
     const isUnknown = !decoded && !call?.contract && (reason?.revertData ?? '0x') !== '0x';
     // An expired, cancelled or replaced xT gets a fixed message, because its `reason` describes an earlier attempt.
     super(printable(ENDINGS.get(status) ?? `${why ?? 'The xT failed, and the network gave no reason.'}`),
-      documented('XtFailedError', isUnknown ? [UNKNOWN_ERROR] : []));
+      documented('XtFailedError', advice ? [advice] : isUnknown ? [UNKNOWN_ERROR] : []));
     this.chainIds = chainIds;
     this.revert = decoded && { errorName: decoded.errorName, args: decoded.args };
     this.failedCall = call;
@@ -71,6 +74,29 @@ export class XtBrokenError extends BaseError {
     super(reason?.summary ? `${warning} ${reason.summary}` : warning, documented('XtBrokenError'));
     this.xtId = xtId;
     this.reason = reason;
+  }
+}
+
+/** The relayer has refused a signed order. It stays valid, so anybody who has seen it can run it until its deadline. */
+export class OrderRefusedError extends BaseError {
+  /** The relayer's refusal. It is an `XtFailedError` if the order would fail now. */
+  declare readonly cause: XtFailedError | RequestFailedError;
+  /** The relayer's problem type, such as `would-fail` or `fee-too-low`. */
+  readonly problem?: string;
+  /** The decoded revert, if the order would fail with an error of a known ABI. */
+  readonly revert?: Revert;
+  /** The order's deadline in Unix seconds. */
+  readonly validUntil: number;
+  /** The refused order. To try it again, pass it to `waitForOrder`. */
+  readonly signed?: SignedOrder;
+
+  constructor(cause: XtFailedError | RequestFailedError, validUntil: number) {
+    const why = cause.shortMessage.replace(/\.$/, '');
+    super(`${why}. The signed order stays valid, and may still run until its deadline.`,
+      { ...documented('OrderRefusedError'), cause });
+    this.problem = cause instanceof XtFailedError ? 'would-fail' : cause.problem;
+    this.revert = cause instanceof XtFailedError ? cause.revert : undefined;
+    this.validUntil = validUntil;
   }
 }
 
@@ -168,7 +194,7 @@ export class RequestFailedError extends BaseError {
   readonly xtId?: Hash;
   /** The signed xT that `sendXt` could not submit. */
   readonly xt?: SignedXt;
-  /** The order, if the user has signed one. It stays valid until its deadline. */
+  /** The order, if the user has signed one. It was never sent, or its deadline has passed. */
   readonly signed?: SignedOrder;
 
   constructor(
@@ -225,7 +251,10 @@ export class WalletError extends BaseError {
   }
 }
 
-/** The app's `timeout` or `signal` ended a call. The xT or the order may still commit, so do not sign another. */
+/**
+ * A call has ended before its outcome was known, usually by the app's `timeout` or `signal`. The xT or the order may
+ * still commit, so do not sign another.
+ */
 export class WaitTimeoutError extends BaseError {
   /** The xT's ID, for `waitForXt`. An order has one only after the relayer has responded. */
   readonly xtId?: Hash;
@@ -301,7 +330,7 @@ const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
   ['RebasingToken', ([token]) => `the token ${token} rebases; bridge a version of it whose balances stay fixed`],
   ['OlderWrapper', ([token, bridge]) => `the token ${token} is a wrapper of the older bridge ${bridge}`],
   ['TokenShortfall', ([token, held, locked]) => (
-    `the bridge takes no more of the token ${token}, because it holds ${held} of the ${locked} that it has locked`
+    `the bridge has a shortfall of the token ${token}: it holds ${held} of the ${locked} that it has locked`
   )],
   ['FailedCall', () => 'a call there failed without a reason; check its function, and the addresses on that rollup'],
   ['InvalidNonce', () => 'the order has run already, or was cancelled'],

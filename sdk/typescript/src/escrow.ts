@@ -1,18 +1,25 @@
 // Follows an on-chain order. Its rollup says whether it is open, filled or refunded, and the relayer only gives hints.
-import { type Address, BaseError, type Client, type Hash, type PublicClient, isHash, isHex } from 'viem';
-import { BadResponseError, InvalidInputError, OrderNotOpenedError, OrderRefundedError } from './errors.js';
-import { type Execution, returnedBy, returnedIn } from './executed.js';
+import {
+  type Address, BaseError, type Client, type Hash, type PublicClient, getAbiItem, isHash, isHex, toFunctionSelector,
+} from 'viem';
+import {
+  BadResponseError, InvalidInputError, OrderNotOpenedError, OrderRefundedError, XtBrokenError,
+} from './errors.js';
+import { type Execution, isSame, returnedBy, returnedIn } from './executed.js';
 import { type WaitOptions, checkWaitOptions, legsOf, waitForXt } from './follow.js';
 import { ordersAbi } from './generated.js';
 import { isTemporary, limited, relayerOf, requestOnce } from './http.js';
 import * as check from './input.js';
 import { type Network, rollupClient } from './network.js';
+import { isNonceUsed } from './nonce.js';
+import type { OpenOrder } from './open.js';
 import type { Schemas } from './openapi.js';
 import { Opening, rangesBack } from './opening.js';
+import { forget, record } from './pending.js';
 import { about } from './submit.js';
 import { FIRST_WITH_ESCROW } from './terms.js';
 import { type Contracts, allVersions, isDeployed, requireDeployed } from './versions.js';
-import { abortable, isOutage } from './wallet.js';
+import { abortable, absent, isOutage } from './wallet.js';
 
 /** The pause between two looks at the order. It grows with the wait, because a refund takes until the deadline. */
 const FIRST_PAUSE_MILLIS = 250;
@@ -23,6 +30,9 @@ const HINT_MILLIS = 3000;
 const REPORT_SECONDS = 60n;
 
 const STATUSES = ['None', 'Open', 'Filled', 'Refunded'] as const;
+
+/** The errors that report an order's outcome. */
+const ENDINGS = [OrderRefundedError, OrderNotOpenedError, XtBrokenError];
 
 /** Identifies an on-chain order. It needs `hash` or `orderId`. */
 export type OpenOrderReference = {
@@ -36,19 +46,26 @@ export type OpenOrderReference = {
   fillDeadline?: number;
 };
 
+type WaitParameters = OpenOrderReference & Partial<OpenOrder> & WaitOptions;
 type Escrow = { status: (typeof STATUSES)[number]; execution: Execution };
 
-export async function waitForOpenOrder(client: Client, network: Network, parameters: OpenOrderReference & WaitOptions) {
+export async function waitForOpenOrder(client: Client, network: Network, parameters: WaitParameters) {
   checkReference(parameters);
-  if (!client.chain) throw new BaseError("This action needs a client whose chain is the order's rollup.");
   const { hash, user = client.account?.address, fillDeadline, until, abi } = parameters;
-  const chainId = client.chain.id;
+  const chainId = parameters.chainId ?? client.chain?.id ?? 0;
+  if (!chainId) throw new BaseError("This action needs a client whose chain is the order's rollup.");
+  // An order that failed to open is no longer stored, but its calls may have been sent again.
+  if (isWhole(parameters)) {
+    const { orderId, calls, fee, refundFee, user, fillDeadline } = parameters;
+    record(network, { chainId, user, calls, orderId, fee, refundFee, fillDeadline }, 'pending');
+  }
   const rollup = rollupClient(network, chainId);
   const versions = allVersions(network).filter(({ version }) => version >= FIRST_WITH_ESCROW);
   let orderId = parameters.orderId?.toLowerCase() as Hash | undefined;
   let xtId: Hash | undefined;
   const opening = hash && new Opening(rollup, versions.map(({ orders }) => orders), hash, { orderId, user });
   const unrelated = new Set<Hash>();
+  let owner = user;
 
   /** Returns the order's escrow once it exists. Throws if it will never exist. */
   async function opened(): Promise<Escrow | undefined> {
@@ -73,7 +90,9 @@ export async function waitForOpenOrder(client: Client, network: Network, paramet
   async function look(signal: AbortSignal) {
     const escrow = await opened();
     if (!escrow || !orderId) return undefined;
-    const { status, execution } = escrow;
+    const { status } = escrow;
+    let { execution } = escrow;
+    owner = execution.user;
     const hint = await hintFor(network, orderId, signal);
     if (status === 'Refunded') throw new OrderRefundedError({ orderId, ...hint }, abi);
     const firstToRun = async (candidates: Hash[]) => {
@@ -83,7 +102,19 @@ export async function waitForOpenOrder(client: Client, network: Network, paramet
       return undefined;
     };
     xtId = hint.xtId && await firstToRun([hint.xtId]).catch(() => undefined);
-    if (status === 'Filled') xtId ??= await firstToRun(await xtsThatFilled(network, rollup, execution, signal));
+    if (status === 'Open') {
+      if (!xtId) return undefined;
+      // The hint only saves time, and reveals a broken xT. Only the escrow proves that the order has run.
+      await waitForXt(network, { xtId, abi, signal });
+      if ((await escrowOf(network, chainId, versions, orderId))?.status !== 'Filled') return undefined;
+    }
+    // A signed order whose nonce is this order's ID emits the same event, and leaves that nonce used.
+    const hasTwin = await isNonceUsed(network, execution).catch(absent) ?? false;
+    if (hasTwin || !xtId) {
+      const fill = await fillOf(network, rollup, execution, hasTwin, signal);
+      execution = { ...execution, hash: fill?.hash };
+      xtId = await firstToRun(fill?.xtIds ?? []);
+    }
     if (!xtId) return undefined;
     const xt = await waitForXt(network, { xtId, until, abi, signal });
     try {
@@ -103,9 +134,17 @@ export async function waitForOpenOrder(client: Client, network: Network, paramet
       await new Promise((resume) => setTimeout(resume, pause));
     }
   };
-  return limited(parameters, follow).catch((error) => {
+  const end = () => orderId && owner && forget(network, { chainId, user: owner, orderId });
+  const committed = await limited(parameters, follow).catch((error) => {
+    if (ENDINGS.some((type) => error instanceof type)) end();
     throw about(error, { xtId, orderId });
   });
+  end();
+  return committed;
+}
+
+function isWhole(order: Partial<OpenOrder>): order is OpenOrder {
+  return !!(order.calls && order.orderId && order.user && order.fillDeadline);
 }
 
 function checkReference(parameters: OpenOrderReference & WaitOptions) {
@@ -144,21 +183,36 @@ async function hintFor(network: Network, orderId: Hash, signal: AbortSignal) {
   };
 }
 
-/** Finds the xTs that contain the transaction which has filled the order. Anybody may have sent it. */
-async function xtsThatFilled(network: Network, rollup: PublicClient, execution: Execution, signal: AbortSignal) {
-  const { user, nonce, spender: address } = execution;
+/**
+ * Finds the transaction that has filled the order, and the xTs that contain it. Anybody may have sent it.
+ *
+ * @param hasTwin whether a signed order may have emitted the event too. Then only a direct call of `fill` counts.
+ */
+async function fillOf(
+  network: Network,
+  rollup: PublicClient,
+  { user, nonce, spender: address }: Execution,
+  hasTwin: boolean,
+  signal: AbortSignal,
+) {
   const event = { address, abi: ordersAbi, eventName: 'OrderExecuted', args: { user, nonce } } as const;
+  const callsFill = async (hash: Hash) => {
+    const { to, input } = await rollup.getTransaction({ hash });
+    return isSame(to, address) && input.startsWith(toFunctionSelector(getAbiItem({ abi: ordersAbi, name: 'fill' })));
+  };
   const latest = await rollup.getBlock();
   for (const range of rangesBack(0n, latest.number)) {
-    const [log] = await rollup.getContractEvents({ ...event, ...range });
-    if (!log) continue;
-    const { items } = await requestOnce(network, `xts?hash=${log.transactionHash}`, undefined, signal);
-    if (items.length > 0) return items.map(({ xtId }) => xtId);
-    if (latest.timestamp - (await rollup.getBlock({ blockHash: log.blockHash })).timestamp < REPORT_SECONDS) return [];
-    throw new BadResponseError(`The order has run in the transaction ${log.transactionHash}, so do not open it again. `
-      + 'The network knows no xT with that transaction.');
+    for (const { transactionHash: hash, blockHash } of await rollup.getContractEvents({ ...event, ...range })) {
+      if (hasTwin && !await callsFill(hash)) continue;
+      const { items } = await requestOnce(network, `xts?hash=${hash}`, undefined, signal);
+      if (items.length > 0) return { hash, xtIds: items.map(({ xtId }) => xtId) };
+      if (latest.timestamp - (await rollup.getBlock({ blockHash })).timestamp < REPORT_SECONDS) return undefined;
+      throw new BadResponseError(`The order has run in the transaction ${hash}, so do not open it again. `
+        + 'The network knows no xT with that transaction.');
+    }
   }
-  return [];
+  if (hasTwin) throw new BadResponseError('The order has run, so do not open it again. Its transaction is unknown.');
+  return undefined;
 }
 
 /** Returns whether an xT has committed, and its logs hold the order's event or are incomplete. */

@@ -1,5 +1,5 @@
-// Finds an order's `OrderExecuted` event in an xT, which proves that the xT has run this order.
-import { type Address, type Hex, type Log, isAddress, isAddressEqual, parseEventLogs } from 'viem';
+// Finds an order's `OrderExecuted` event in an xT.
+import { type Address, type Hash, type Hex, type Log, isAddress, isAddressEqual, parseEventLogs } from 'viem';
 import { BadResponseError } from './errors.js';
 import { type CommittedXt, waitForXt } from './follow.js';
 import { ordersAbi } from './generated.js';
@@ -11,8 +11,11 @@ export type CommittedOrder = CommittedXt & {
   returned: Hex;
 };
 
-/** Identifies an order's event. `nonce` is Permit2's or the order's ID, and `spender` must emit the event. */
-export type Execution = { chainId: number; user: Address; nonce: bigint; spender: Address };
+/**
+ * Identifies an order's event. `nonce` is Permit2's or the order's ID, and `spender` must emit the event. With a
+ * `hash`, only that transaction counts.
+ */
+export type Execution = { chainId: number; user: Address; nonce: bigint; spender: Address; hash?: Hash };
 
 /**
  * Reads an order's return data from its event. Throws if the xT has no such event, which means that the relayer
@@ -21,6 +24,7 @@ export type Execution = { chainId: number; user: Address; nonce: bigint; spender
 export async function returnedBy(network: Network, execution: Execution, xt: CommittedXt, signal: AbortSignal) {
   const { chainId } = execution;
   for (const { hash, logs, logsCut } of xt.results.find((leg) => leg.chainId === chainId)?.transactions ?? []) {
+    if (execution.hash && execution.hash !== hash) continue;
     let returned = returnedIn(logs, execution);
     if (!returned && logsCut) {
       await waitForXt(network, { xtId: xt.xtId, signal });

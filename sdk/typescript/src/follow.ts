@@ -1,10 +1,12 @@
 import type { Abi, Hash, Log } from 'viem';
-import { BadResponseError, type Reason, XtBrokenError, XtFailedError } from './errors.js';
+import {
+  BadResponseError, type Reason, RequestFailedError, WaitTimeoutError, XtBrokenError, XtFailedError,
+} from './errors.js';
 import { BackOff, type TimeoutOptions, events, isTemporary, limited, request } from './http.js';
 import * as check from './input.js';
 import type { Network } from './network.js';
 import type { Schemas } from './openapi.js';
-import { about, submitAndWait } from './submit.js';
+import { about, markUnanswered, submitAndWait } from './submit.js';
 import type { SignedXt } from './xt.js';
 
 const PROGRESS = ['COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'] as const satisfies XtStatus[];
@@ -96,7 +98,16 @@ export async function submitXtSync(network: Network, signed: SignedXt, options: 
   const { xtId, status, timeline = [] } = await submitAndWait(network, signed, until, options);
   const xt = timeline.reduce<XtState>(after, { xtId, status, corrected: false });
   if (timeline.length > 0 && hasReached(xt, until, abi)) return xt;
-  return waitForXt(network, { xtId, until, abi, signal, timeout: Math.max(0, Math.ceil(end - performance.now())) });
+  const left = Math.max(0, Math.ceil(end - performance.now()));
+  return waitForXt(network, { xtId, until, abi, signal, timeout: left }).catch((error) => {
+    markUnanswered(signed);
+    throw about(unlessOutcome(error), { xtId });
+  });
+}
+
+/** Turns a failed request about an accepted xT into an error that cannot be taken for the xT's refusal. */
+export function unlessOutcome(error: unknown): unknown {
+  return error instanceof RequestFailedError ? new WaitTimeoutError(error) : error;
 }
 
 /** Returns whether an xT has the status `until` or a later one, and its results. Throws if it has failed. */

@@ -6,7 +6,8 @@ import { printable } from './text.js';
 
 /** The size limit of a response or event, in characters. Legitimate ones are far smaller. */
 const MAX_RESPONSE = 4 << 20;
-const REQUEST_MILLIS = 60_000;
+/** How long a request may take, and how long it is repeated while the network is overloaded. */
+export const REQUEST_MILLIS = 60_000;
 /** The idle timeout of an event stream. Mirrors `ApiLimits.STREAM_IDLE_TIMEOUT`. */
 const IDLE_MILLIS = 25_000;
 /** The bounds of the retry jitter. They mirror `Retries` in the Java SDK. */
@@ -118,7 +119,8 @@ export function xtIdOf(response: { xtId: Hash }): Hash {
 
 /** Says whether the same request may succeed later. */
 export function isTemporary(error: unknown): boolean {
-  return error instanceof RequestFailedError && (!error.status || error.status === 429 || error.status >= 500);
+  if (!(error instanceof RequestFailedError)) return false;
+  return !error.status || error.status === 408 || error.status === 429 || error.status >= 500;
 }
 
 /** Returns whether a request was rejected only because of load, and thus had no effect. */

@@ -3,8 +3,8 @@ export { type AmountRules, type ParsedAmount, parseAmount } from './amount.js';
 export { type Binding, type XtTransaction, bindingHash } from './binding.js';
 export {
   BadResponseError, InvalidInputError, NoReserveError, NonceUsedError, OrderNotOpenedError, OrderRefundedError,
-  type Reason, RequestFailedError, type Revert, UnsafeAloneError, VersionError, WaitTimeoutError, WalletError,
-  XtBrokenError, XtFailedError,
+  OrderRefusedError, type Reason, RequestFailedError, type Revert, UnsafeAloneError, VersionError, WaitTimeoutError,
+  WalletError, XtBrokenError, XtFailedError,
 } from './errors.js';
 export type { OpenOrderReference } from './escrow.js';
 export type { CommittedOrder } from './executed.js';
@@ -20,10 +20,10 @@ export {
   type Addresses, type Network, type Version, defineRollup, devnet, devnetEtherReserve, devnetGold, explorerUrl,
   getAddresses, getReserveBytecode, reserveBytecode,
 } from './network.js';
-export type { OpenOrder, RefundOptions } from './open.js';
+export type { OpenOptions, OpenOrder, RefundOptions } from './open.js';
 export type { Schemas, paths as Paths } from './openapi.js';
 export type { SentOrder, SignedOrder } from './order.js';
-export type { OrderStorage } from './pending.js';
+export type { OrderStorage, PendingOrder } from './pending.js';
 export type { OrderQuote } from './quote.js';
 export type { Route, RouteCall, RouteContext, RouteParameters, RouteQuote } from './route.js';
 export type { RouteStep } from './steps.js';

@@ -27,8 +27,11 @@ export type Network = {
    * in an older one.
    */
   version?: Version;
-  /** Where to keep signed orders until they end, such as `localStorage`. See `getPendingOrders`. */
-  storage?: OrderStorage;
+  /**
+   * Where to keep orders until they end; by default `localStorage`, if there is one. With `null`, nothing is stored.
+   * See `getPendingOrders`.
+   */
+  storage?: OrderStorage | null;
 };
 
 /** The network that `./superblock devnet` starts. */

@@ -4,12 +4,13 @@ import {
   erc20Abi, getAbiItem, keccak256, maxUint96, zeroAddress,
 } from 'viem';
 import { approvalsFor } from './approval.js';
-import { InvalidInputError, RequestFailedError } from './errors.js';
+import { InvalidInputError, RequestFailedError, XtFailedError } from './errors.js';
 import { ordersAbi } from './generated.js';
 import { type TimeoutOptions, limited } from './http.js';
 import * as check from './input.js';
 import { type Network, rollupClient, timeOf } from './network.js';
-import { feeWithin, quoteFor, requireContracts } from './quote.js';
+import { forgetExpired, record } from './pending.js';
+import { feeWithin, quoteFor, relayerFor, requireContracts } from './quote.js';
 import { requireReceivers } from './receiver.js';
 import { DEFAULT_SECONDS, type OrderParameters, checkDeadline, checkOrder, orderOf, termsOf } from './terms.js';
 import { abortable } from './wallet.js';
@@ -19,15 +20,29 @@ const MAX_SECONDS = 7 * 24 * 3600;
 
 export type RefundOptions = {
   /**
-   * The most that a refund may cost, in the token that the order spends. It defaults to 1 % of `spend.amount`, plus
-   * `maxFee` unless the fee comes from the proceeds.
+   * The most that a refund may cost, in the token that the order spends. A refund never costs more than `maxFee`. If
+   * the fee comes from the proceeds, `maxFee` is in another token, so only this limit applies, by default zero.
    */
   maxRefundFee?: bigint;
 };
 
+export type OpenOptions = {
+  /** Accepts a `receive` that the order would miss now. Its input then waits in escrow, at most until the deadline. */
+  limitOrder?: boolean;
+  /**
+   * Says that the order relies on earlier calls of its batch, which no quote sees, for example to get its input. If
+   * the order would fail without them, other than by missing `receive`, it is built all the same and offers `maxFee`.
+   */
+  inBatch?: boolean;
+};
+
 /** An order that is ready to be opened on chain. */
 export type OpenOrder = {
-  /** The calls that the user's own account must make, in order: any `approve` that is needed, and then `open`. */
+  /** The rollup on which the order is opened. */
+  chainId: number;
+  /** The account that must open the order. */
+  user: Address;
+  /** The calls that the user's own account must make, in order: a token's `approve`, and then `open`. */
   calls: { to: Address; data: Hex; value: bigint }[];
   /** The order's ID, which does not depend on the transaction that opens it. */
   orderId: Hash;
@@ -41,10 +56,11 @@ export type OpenOrder = {
   abi: Abi;
 };
 
-type OpenParameters = OrderParameters & RefundOptions & TimeoutOptions;
+type OpenParameters = OrderParameters & OpenOptions & RefundOptions & TimeoutOptions;
 
 export async function buildOpenOrder(client: Client, network: Network, parameters: OpenParameters): Promise<OpenOrder> {
-  checkOrder(parameters, { maxRefundFee: check.optional(check.amount) });
+  const flag = check.optional(check.boolean);
+  checkOrder(parameters, { maxRefundFee: check.optional(check.amount), limitOrder: flag, inBatch: flag });
   return limited(
     parameters,
     (signal) => abortable(() => build(client, network, parameters, signal), signal),
@@ -66,22 +82,27 @@ async function build(client: Client, network: Network, parameters: OpenParameter
     throw new InvalidInputError('deadline', `must be at most seven days after ${now}, the rollup's time`);
   }
 
-  const quote = await quoteFor(network, terms, parameters, signal);
+  const { maxFee = 0n } = parameters;
+  const quote = await quoteFor(network, terms, parameters, signal).catch(async (error) => {
+    if (!parameters.inBatch || !mayPassInBatch(error)) throw error;
+    const fee = BigInt(maxFee);
+    return { relayer: await relayerFor(network, terms, signal), fee, leastFee: fee, refundFee: maxUint96 };
+  });
   const fee = feeWithin(quote, parameters);
   const amount = feeFromProceeds ? forApp : forApp + fee;
   // Without a cap, a relayer could keep the whole input by quoting it as the refund's fee and never running the order.
-  const ownFee = feeFromProceeds ? 0n : BigInt(parameters.maxFee ?? 0n);
-  const { maxRefundFee = ownFee + forApp / 100n } = parameters;
-  const refundFee = [quote.refundFee, BigInt(maxRefundFee), amount, maxUint96]
-    .reduce((least, each) => (each < least ? each : least));
+  const { maxRefundFee = feeFromProceeds ? 0n : maxFee } = parameters;
+  const limits = [quote.refundFee, maxRefundFee, ...feeFromProceeds ? [] : [maxFee], amount, maxUint96];
+  const [refundFee] = limits.map(BigInt).sort((one, other) => Number(one - other));
 
   const order = orderOf(terms, quote.relayer, fee);
   const nonce = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32)));
   const onchain = {
     token, amount, nonce, fillDeadline, refundFee, order: { ...order, receiveChainId: BigInt(order.receiveChainId) },
   };
-  const allowance = { chainId, token, owner: user, spender: orders, amount };
-  const approvals = token === zeroAddress
+  const allowance = { chainId, token, owner: user, spender: orders };
+  // Today's allowance does not count, because an earlier call of the same batch or another order may spend it.
+  const approvals = token === zeroAddress || amount === 0n
     ? []
     : await approvalsFor(rollupClient(network, chainId), allowance, 'Orders', [amount]);
   const calls = [
@@ -98,5 +119,15 @@ async function build(client: Client, network: Network, parameters: OpenParameter
     [{ type: 'uint256' }, { type: 'address' }, ...getAbiItem({ abi: ordersAbi, name: 'orderIdOf' }).inputs],
     [BigInt(chainId), orders, user, onchain],
   ));
-  return { calls, orderId, fee, refundFee, fillDeadline, abi };
+  const pending = { chainId, user, calls, orderId, fee, refundFee, fillDeadline };
+  signal.throwIfAborted();
+  forgetExpired(network, pending, now);
+  record(network, pending, 'pending');
+  return { ...pending, abi };
+}
+
+/** Returns whether earlier calls of a batch may remove the cause of a quote's refusal. */
+function mayPassInBatch(error: unknown): boolean {
+  if (error instanceof XtFailedError) return error.revert?.errorName !== 'ReceivedTooLittle';
+  return error instanceof RequestFailedError && error.problem === 'balance-too-low';
 }

@@ -2,15 +2,18 @@
 import { type Abi, type Address, type Client, type Hash, type Hex, hashTypedData } from 'viem';
 import { signTypedData } from 'viem/actions';
 import { allowAccountAccess, allowPermit2 } from './approval.js';
-import { NonceUsedError, RequestFailedError, WalletError, XtBrokenError, XtFailedError } from './errors.js';
+import {
+  NonceUsedError, OrderRefusedError, RequestFailedError, WalletError, XtBrokenError, XtFailedError,
+} from './errors.js';
+import { waitForOpenOrder } from './escrow.js';
 import { type CommittedOrder, returnedBy } from './executed.js';
-import { type WaitOptions, checkWaitOptions, waitForXt } from './follow.js';
+import { type WaitOptions, checkWaitOptions, unlessOutcome, waitForXt } from './follow.js';
 import { BackOff, type TimeoutOptions, limited, relayerOf } from './http.js';
 import * as check from './input.js';
 import { type Network, getAddresses, rollupClient, timeOf } from './network.js';
-import { isNonceUsed, releaseNonce, reserveNonce, withNextNonce } from './nonce.js';
+import { isNonceUsed, withNextNonce } from './nonce.js';
 import type { Schemas } from './openapi.js';
-import { record, restoreRefused } from './pending.js';
+import { type PendingOrder, forget, forgetNonce, record } from './pending.js';
 import type { Approval } from './permit.js';
 import { explained, feeWithin, quoteFor } from './quote.js';
 import { requireReceivers } from './receiver.js';
@@ -114,7 +117,6 @@ async function sign(
 
   const order = orderOf(terms, relayer, fee);
   const witness = { user, ...order, receiveChainId: BigInt(order.receiveChainId) };
-  restoreRefused(network, { chainId, user });
   return withNextNonce(network, { chainId, user }, began, async (nonce) => {
     const permit = { permitted: { token, amount }, nonce, deadline: deadline() };
     const typedData = {
@@ -126,6 +128,8 @@ async function sign(
     signal.throwIfAborted();
     const signature = await signTypedData(client, { account, ...typedData });
     await untilSignatureHolds(rollup, { user, kind, permit2, hash: hashTypedData(typedData), signature }, signal);
+    // The caller has been told that no order was sent, so a late signature must not be stored and resumed.
+    signal.throwIfAborted();
     return { chainId, user, spender: orders, permit, order, signature, approval, quote };
   });
 }
@@ -144,7 +148,7 @@ export async function sendOrder(
     return { xtId: await relay(network, signed, abi, { timeout: left, signal }), signed, abi };
   } catch (error) {
     // The quoted fee is outdated, so the next order gets a new quote.
-    const isOutdated = error instanceof RequestFailedError && error.problem === 'fee-too-low';
+    const isOutdated = error instanceof OrderRefusedError && error.problem === 'fee-too-low';
     if (isOutdated && 'quote' in parameters && parameters.quote) parameters.quote.reusable.expires = 0;
     throw about(error, { signed });
   }
@@ -158,29 +162,50 @@ async function relay(
   options: TimeoutOptions,
   isInDoubt = false,
 ): Promise<Hash> {
-  reserveNonce(network, signed);
-  record(network, signed, 'sent');
+  record(network, signed, 'pending');
   try {
     return await submit(relayerOf(network), 'orders', signed, options, isInDoubt);
   } catch (error) {
     if (!(error instanceof RequestFailedError)) throw error;
-    const refusal = explained(error, abi);
-    const saysUsed = refusal instanceof XtFailedError && refusal.revert?.errorName === 'InvalidNonce';
-    const isUsed = saysUsed || await isNonceUsed(network, signed).catch(() => false);
-    const canRun = !isUsed && error.problem !== 'nonce-taken';
-    record(network, signed, canRun ? 'refused' : 'ended');
-    if (isUsed) throw new NonceUsedError();
-    if (canRun) releaseNonce(network, signed);
-    throw refusal;
+    if (error.status !== undefined) throw await outcomeOf(network, signed, explained(error, abi));
+    // The request has not left this machine.
+    record(network, signed, 'refused');
+    throw error;
   }
 }
 
+/** Asks the rollup whether a refused order has run, can still run, or has expired, and returns that as an error. */
+async function outcomeOf(network: Network, signed: SignedOrder, refusal: XtFailedError | RequestFailedError) {
+  const { chainId, user, permit } = signed;
+  // The time is read first. A nonce that is unused after the deadline stays unused.
+  const now = await timeOf(network, chainId).catch(() => 0);
+  const isUsed = await isNonceUsed(network, { chainId, user, nonce: BigInt(permit.nonce) }).catch(() => undefined);
+  if (isUsed || (refusal instanceof XtFailedError && refusal.revert?.errorName === 'InvalidNonce')) {
+    forgetNonce(network, signed);
+    return new NonceUsedError();
+  }
+  const hasExpired = isUsed === false && now > permit.deadline;
+  // The next order cannot have a nonce under which the relayer holds another order.
+  if (hasExpired || (refusal instanceof RequestFailedError && refusal.problem === 'nonce-taken')) {
+    forget(network, signed);
+  } else {
+    record(network, signed, 'refused');
+  }
+  return hasExpired ? refusal : new OrderRefusedError(refusal, Number(permit.deadline));
+}
+
+function isOnchain(order: PendingOrder): order is Exclude<PendingOrder, SignedOrder> {
+  return Object.hasOwn(order ?? {}, 'orderId');
+}
+
 export async function waitForOrder(
+  client: Client,
   network: Network,
-  parameters: { signed: SignedOrder; xtId?: Hash; abi?: Abi } & WaitOptions,
+  parameters: { signed: PendingOrder; xtId?: Hash; abi?: Abi } & WaitOptions,
 ): Promise<CommittedOrder> {
   const { signed, abi, until } = parameters;
   let { xtId } = parameters;
+  if (isOnchain(signed)) return waitForOpenOrder(client, network, { ...parameters, ...signed });
   check.rule(() => typeof signed?.signature === 'string', 'a signed order')(signed, 'signed');
   checkWaitOptions(parameters);
   const { chainId, user, spender, permit } = signed;
@@ -192,13 +217,13 @@ export async function waitForOrder(
       try {
         const xt = await waitForXt(network, { xtId, until, abi, signal });
         const returned = await returnedBy(network, execution, xt, signal);
-        record(network, signed, 'ended');
+        forgetNonce(network, signed);
         return { ...xt, returned };
       } catch (error) {
-        if (error instanceof XtBrokenError) record(network, signed, 'ended');
+        if (error instanceof XtBrokenError) forget(network, signed);
         // The relayer goes on with an order whose xT has failed, or has not reached the queue yet.
         const isUnknown = error instanceof RequestFailedError && error.problem === 'not-found';
-        if (!(error instanceof XtFailedError) && !isUnknown) throw error;
+        if (!(error instanceof XtFailedError) && !isUnknown) throw unlessOutcome(error);
       }
       await backOff.pause(signal);
     }

@@ -1,6 +1,7 @@
 // Chooses the version of the bridge for a route.
 import { type Address, BaseError } from 'viem';
 import { type Owner, accountVersion } from './account.js';
+import { type Deposit, lacksLimit, requireSoundDeposit } from './deposits.js';
 import type { Network } from './network.js';
 import type { Pair } from './reserves.js';
 import type { RouteCall } from './route.js';
@@ -25,11 +26,14 @@ export type Plan = {
   exit?: Pair;
   /** The app's own reserves for those exchanges. */
   reserves?: readonly Address[];
+  /** The tokens that the route locks. One that spends nothing has none, because it only closes a position. */
+  deposits: Deposit[];
 };
 
 /**
  * Plans a route in the pinned version. Without a pin it takes the version of the wrappers and reserves that the route
- * names, else that of the sender's remote account, and else the newest that both rollups have.
+ * names, else that of the sender's remote account, and else the newest that both rollups have. An older account does
+ * not count if it would bypass the newest bridge's limits.
  *
  * @param hasReserves tells whether a plan's exchanges are possible. If not, an older remote account does not count.
  */
@@ -48,10 +52,13 @@ export async function choosePlan(
   const named = await namedVersion(network, sender.home, chainId, first);
   const used = named ? undefined : await accountVersion(network, sender, chainId, withdrawn);
   const older = used && planIn(used);
-  const chosen = older && await hasReserves(older) ? used : named;
+  const unlimited = await Promise.all(older?.deposits.map((deposit) => lacksLimit(network, deposit)) ?? []);
+  const chosen = older && !unlimited.includes(true) && await hasReserves(older) ? used : named;
   const chainIds = [sender.home, chainId];
   const contracts = await (chosen ? requireDeployed(network, chainIds, chosen) : deployedOn(network, chainIds));
-  return [first, older].find((plan) => plan?.contracts.version === contracts.version) ?? planIn(contracts);
+  const plan = [first, older].find((it) => it?.contracts.version === contracts.version) ?? planIn(contracts);
+  await Promise.all(plan.deposits.map((deposit) => requireSoundDeposit(network, contracts, deposit)));
+  return plan;
 }
 
 /** Finds a token's addresses on a route from `own` to `chainId`. */

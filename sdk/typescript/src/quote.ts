@@ -48,9 +48,9 @@ export type OrderQuote<
 export async function quoteOrder(
   client: Client,
   network: Network,
-  parameters: OrderParameters & { onchain?: boolean },
+  parameters: OrderParameters & { onchain?: boolean; limitOrder?: boolean },
 ): Promise<OrderQuote> {
-  checkOrder(parameters, { onchain: check.optional(check.boolean) });
+  checkOrder(parameters, { onchain: check.optional(check.boolean), limitOrder: check.optional(check.boolean) });
   const terms = await termsOf(client, network, parameters, parameters.onchain ?? false);
   await Promise.all([requireContracts(network, terms), requireReceivers(network, terms)]);
   const { returnData: data, reusable } = await askRelayer(network, terms, parameters);
@@ -84,13 +84,13 @@ export async function quoteFor(network: Network, terms: Terms, parameters: Order
 }
 
 /** Returns the quoted fee, but at most `maxFee`. The quote includes a safety margin, so the relayer accepts less. */
-export function feeWithin({ fee, leastFee }: RelayerQuote, { maxFee = 0n }: OrderParameters): bigint {
+export function feeWithin({ fee, leastFee }: { fee: bigint; leastFee: bigint }, { maxFee = 0n }: OrderParameters) {
   if (leastFee > maxFee) throw refused(`its fee is ${leastFee}, and maxFee allows ${maxFee}`);
   return fee < maxFee ? fee : BigInt(maxFee);
 }
 
 /** Turns the relayer's word that an order would fail into an `XtFailedError`. */
-export function explained(error: unknown, abi: Abi | undefined): unknown {
+export function explained<T>(error: T, abi: Abi | undefined): T | XtFailedError {
   const wouldFail = error instanceof RequestFailedError && error.problem === 'would-fail';
   return wouldFail ? new XtFailedError({ reason: error.reason }, abi) : error;
 }
@@ -102,7 +102,7 @@ export function refused(why: string): BadResponseError {
 /** Describes all that an order's fee depends on, which leaves out its user, its amounts and its arguments. */
 function shapeOf(network: Network, terms: Terms, { signatureGas }: OrderParameters): string {
   const { chainId, contracts, onchain, token, app, data } = terms;
-  const payment = [chainId, contracts.orders, onchain, token, proceedsOf(terms), signatureGas];
+  const payment = [chainId, contracts.orders, onchain, token, proceedsOf(terms), signatureGas, terms.minimum?.chainId];
   return [relayerOf(network).url, ...payment, app, data.slice(0, 10), data.length].join().toLowerCase();
 }
 
@@ -110,18 +110,24 @@ function proceedsOf({ feeFromProceeds, receive }: Terms): Address | undefined {
   return feeFromProceeds ? receive?.token : undefined;
 }
 
+/** Returns the relayer's address, or throws if it does not serve the order's version of Orders. */
+export async function relayerFor(network: Network, { contracts: { orders } }: Terms, signal?: AbortSignal) {
+  const offer = await request(relayerOf(network), 'relayer', undefined, signal);
+  if (!isAddress(offer?.address)) throw refused('its terms cannot be read');
+  if (![offer.spenders].flat().some((served) => isSame(served, orders))) {
+    throw refused(`it does not use the Orders contract ${orders}; check the mailbox and the version of this package`);
+  }
+  return offer.address;
+}
+
 /** Gets the relayer's quote for an order, or throws if the relayer would reject the order. */
 async function askRelayer(network: Network, terms: Terms, parameters: OrderParameters, signal?: AbortSignal) {
   const { chainId, user, token, forApp: amount, app, data, onchain, contracts: { orders: spender } } = terms;
-  const offer = await request(relayerOf(network), 'relayer', undefined, signal);
-  if (!isAddress(offer?.address)) throw refused('its terms cannot be read');
-  if (![offer.spenders].flat().some((served) => isSame(served, spender))) {
-    throw refused(`it does not use the Orders contract ${spender}; check the mailbox and the version of this package`);
-  }
+  const relayer = await relayerFor(network, terms, signal);
   const { abi, signatureGas } = parameters;
   const order = {
     chainId, user, spender, token, amount, app, data, signatureGas, proceedsToken: proceedsOf(terms),
-    onchain: onchain || undefined,
+    onchain: onchain || undefined, receive: terms.minimum,
   };
   const quote = await request(relayerOf(network), 'orders/quote', order, signal).catch((error) => {
     throw explained(error, abi);
@@ -132,7 +138,7 @@ async function askRelayer(network: Network, terms: Terms, parameters: OrderParam
   const reusable: RelayerQuote = {
     shape: shapeOf(network, terms, parameters),
     expires: Date.now() + QUOTE_MILLIS,
-    relayer: offer.address,
+    relayer,
     fee,
     leastFee,
     refundFee,

@@ -3,6 +3,7 @@ import {
   zeroAddress,
 } from 'viem';
 import { type Owner, ownerOf } from './account.js';
+import { requireFullPayout } from './deposits.js';
 import { InvalidInputError } from './errors.js';
 import { exchangesOf } from './exchanges.js';
 import { bridgeAbi } from './generated.js';
@@ -178,7 +179,9 @@ export async function buildRoute(client: Client, network: Network, parameters: R
   const sender = ownerOf(client, parameters.sender);
   const { home: own, owner: user } = sender;
   const { chainId, receiver = user } = parameters;
-  const { contracts, input, output, account, spend, steps, calls, abi } = await draft(network, sender, parameters);
+  const { contracts, spent, input, output, account, spend, steps, calls, abi } =
+    await draft(network, sender, parameters);
+  if (spent && !output && spend.amount > 0n) await requireFullPayout(network, spent, own);
   const executor = await executorOf(network, own, contracts, user);
 
   function request(minimum: bigint, to: Address): BridgeArgs {
@@ -289,5 +292,9 @@ function planIn(
   const { proceedsToken = deliver && output?.here === zeroAddress ? zeroAddress : undefined } = parameters;
   const pair = (from?: Address, to?: Address) => (from && to && !isAddressEqual(from, to) ? { from, to } : undefined);
   const [entry, exit] = [pair(input.there, deliver?.token), pair(proceedsToken, output?.there)];
-  return { contracts, spent, input, output, account, given, entry, exit, reserves };
+  const deposits = spend ? [
+    ...input.home === own ? [{ ...input, peer: chainId }] : [],
+    ...output?.home === chainId ? [{ ...output, peer: own }] : [],
+  ] : [];
+  return { contracts, spent, input, output, account, given, entry, exit, reserves, deposits };
 }

@@ -2,10 +2,11 @@
 // own message, so the real bridge mints the input and the sender needs no funds.
 import {
   type Abi, type Address, BaseError, type Hex, type Log, concat, decodeFunctionResult, encodeFunctionData, encodePacked,
-  erc20Abi, erc1155Abi, getAddress, hexToBigInt, isAddressEqual, isHex, maxUint256, pad, parseEventLogs, size, slice,
+  erc20Abi, erc1155Abi, getAddress, hexToBigInt, isAddressEqual, maxUint256, pad, parseEventLogs, size, slice,
   zeroAddress, zeroHash,
 } from 'viem';
 import type { Owner } from './account.js';
+import { revertDataOf } from './deposits.js';
 import { type Reason, XtFailedError } from './errors.js';
 import { bridgeAbi, bridgeProxyStub, mailboxStub, routerAbi } from './generated.js';
 import { type Network, getAddresses, rollupClient } from './network.js';
@@ -108,8 +109,7 @@ function erc1155Gains(account: Address, logs: CallLog[]): Gain[] {
 /** Turns a revert into the error that the same failure has in an xT. */
 function explained(error: unknown, chainId: number, abi: Abi): unknown {
   if (!(error instanceof BaseError) || isOutage(error)) return error;
-  const dataOf = (cause: unknown) => (cause as { data?: Hex } | null)?.data;
-  const revertData = dataOf(error.walk((cause) => isHex(dataOf(cause))));
+  const revertData = revertDataOf(error);
   const summary = `Rollup ${chainId} refused: ${error.details}.`;
   const reason: Reason = { kind: 'VOTED_DOWN', cause: 'EXECUTION_FAILED', summary, chains: [chainId], revertData };
   return new XtFailedError({ reason }, abi);

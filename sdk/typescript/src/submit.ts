@@ -3,7 +3,9 @@ import {
 } from 'viem';
 import { RequestFailedError, WaitTimeoutError } from './errors.js';
 import type { XtProgress } from './follow.js';
-import { BackOff, type Server, type TimeoutOptions, isForLoad, limited, requestOnce, xtIdOf } from './http.js';
+import {
+  BackOff, REQUEST_MILLIS, type Server, type TimeoutOptions, isForLoad, limited, requestOnce, xtIdOf,
+} from './http.js';
 import type { SignedOrder } from './order.js';
 import type { SignedXt } from './xt.js';
 
@@ -12,6 +14,12 @@ const FINAL_STATUSES: unknown[] = [400, 409, 413, 422];
 
 /** The problems with a 5xx status that say that the request had no effect. */
 const WITHOUT_EFFECT: unknown[] = ['overloaded', 'queue-full', 'admission-paused', 'rollup-unavailable'];
+
+/** The codes with which Node says that it has found no server to connect to. A browser does not say it. */
+const NOT_SENT: unknown[] = ['ECONNREFUSED', 'ENOTFOUND'];
+
+/** The xTs and orders that a server may have, although a call has ended without its response. */
+const unanswered = new WeakSet<object>();
 
 /**
  * Posts a signed xT or order, which is idempotent, and returns the ID of its xT.
@@ -25,13 +33,14 @@ export async function submit(
   options: TimeoutOptions,
   isInDoubt = false,
 ): Promise<Hash> {
-  return (await post((_, signal) => requestOnce(server, path, body, signal), options, isInDoubt)).xtId;
+  return (await post(body, (_, signal) => requestOnce(server, path, body, signal), options, isInDoubt)).xtId;
 }
 
 /** Posts a signed xT, and asks the queue to respond when the xT has the status `until`. It may respond earlier. */
 export function submitAndWait(server: Server, xt: SignedXt, until: XtProgress, options: TimeoutOptions) {
   // Do not wait again after a lost response, because a proxy may have cut the wait short.
-  return post((isInDoubt, signal) => requestOnce(server, isInDoubt ? 'xts' : `xts?wait=${until}`, xt, signal), options);
+  const pathOf = (isInDoubt: boolean) => (isInDoubt ? 'xts' : `xts?wait=${until}` as const);
+  return post(xt, (isInDoubt, signal) => requestOnce(server, pathOf(isInDoubt), xt, signal), options);
 }
 
 /**
@@ -39,10 +48,13 @@ export function submitAndWait(server: Server, xt: SignedXt, until: XtProgress, o
  * because a caller that saw an error would sign again.
  */
 async function post<response extends { xtId: Hash }>(
+  body: object,
   send: (isInDoubt: boolean, signal: AbortSignal) => Promise<response>,
   options: TimeoutOptions,
-  isInDoubt = false,
+  wasPosted = false,
 ): Promise<response> {
+  let isInDoubt = wasPosted || unanswered.has(body);
+  const end = performance.now() + REQUEST_MILLIS;
   const backOff = new BackOff();
   const repeat = async (signal: AbortSignal) => {
     for (;;) {
@@ -53,18 +65,27 @@ async function post<response extends { xtId: Hash }>(
       } catch (error) {
         const refusal = error instanceof RequestFailedError && hadNoEffect(error) ? error : undefined;
         isInDoubt = !refusal || (isInDoubt && !FINAL_STATUSES.includes(refusal.status));
-        if (refusal && !isInDoubt && !passesSoon(refusal)) throw refusal;
+        const hasTime = performance.now() + (refusal?.retryAfter ?? 0) * 1000 < end;
+        if (refusal && !isInDoubt && !(passesSoon(refusal) && hasTime)) throw refusal;
         await backOff.pause(signal, error);
       }
     }
   };
   return limited(options, repeat, (last) => last).catch((error) => {
+    if (isInDoubt) unanswered.add(body);
     throw isInDoubt ? new WaitTimeoutError(error) : error;
   });
 }
 
-function hadNoEffect({ status, problem }: RequestFailedError): boolean {
-  return status !== undefined && ((status < 500 && status !== 408) || WITHOUT_EFFECT.includes(problem));
+/** Notes that a server has an xT, so that a call that resumes it does not take a passing refusal for its outcome. */
+export function markUnanswered(xt: SignedXt) {
+  unanswered.add(xt);
+}
+
+function hadNoEffect(error: RequestFailedError): boolean {
+  const { status, problem } = error;
+  if (status === undefined) return !!error.walk((cause) => NOT_SENT.includes((cause as { code?: string })?.code));
+  return (status < 500 && status !== 408) || WITHOUT_EFFECT.includes(problem);
 }
 
 function passesSoon(refusal: RequestFailedError): boolean {

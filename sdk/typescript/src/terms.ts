@@ -1,7 +1,7 @@
 // Turns an order's parameters into its terms, which a signed order and an on-chain order share.
 import {
   type Abi, type Account, type Address, BaseError, type Client, type ContractFunctionArgs, type ContractFunctionName,
-  type Hex, encodeFunctionData, isAddressEqual, zeroAddress,
+  type Hex, concat, encodeFunctionData, isAddressEqual, zeroAddress,
 } from 'viem';
 import { InvalidInputError, VersionError } from './errors.js';
 import { ordersAbi } from './generated.js';
@@ -11,6 +11,7 @@ import type { OrderQuote } from './quote.js';
 import {
   type Contracts, checkTarget, contractsOf, deployedOn, remembered, requireDeployed, withBridge,
 } from './versions.js';
+import { suffixOf } from './wallet.js';
 
 /** An order's default lifetime. It is long enough that an OP rollup can still execute the order after an outage. */
 export const DEFAULT_SECONDS = 15 * 60;
@@ -83,6 +84,8 @@ export type Terms = {
   /** Whether the call runs in the user's remote account. */
   usesAccount: boolean;
   receive: OrderParameters['receive'];
+  /** The output that a quote must reach; absent for a limit order, or for one without a minimum. */
+  minimum?: Required<NonNullable<OrderParameters['receive']>>;
   feeFromProceeds: boolean;
 };
 
@@ -120,18 +123,20 @@ export function checkDeadline({ deadline }: OrderParameters, { onchain }: Terms,
 
 /** Chooses an order's version of Orders, and throws if that version cannot run the order. */
 export async function termsOf(
-  { account, chain }: Client,
+  client: Client,
   network: Network,
-  parameters: OrderParameters,
+  parameters: OrderParameters & { limitOrder?: boolean },
   onchain: boolean,
 ): Promise<Terms> {
+  const { account, chain } = client;
   if (!account || !chain) throw new BaseError('An order needs a client with an account and a chain.');
   const { id: chainId } = chain;
   const { spend, receive, feeFromProceeds = false } = parameters;
   const token = spentToken(chainId, parameters, onchain);
-  const data = encodeFunctionData(parameters);
+  // viem appends the suffix to the transaction that opens an order. A signed order has no transaction of its user.
+  const data = concat([encodeFunctionData(parameters), onchain ? '0x' : suffixOf(client)]);
   const { address: app } = parameters;
-  await checkTarget(network, { chainId, to: app, data });
+  await checkTarget(network, { chainId, to: app, data }, !!receive?.atLeast);
   const ofBridge = withBridge(network, app);
   const usesAccount = !!ofBridge && parameters.functionName === 'sendAndCall';
   // The rollup on which the receiver is paid checks the minimum with the same contract.
@@ -147,8 +152,12 @@ export async function termsOf(
   }
   const forApp = BigInt(spend?.amount ?? 0n);
   const user = account.address;
+  const minimum = receive?.atLeast && !parameters.limitOrder
+    ? { ...receive, receiver: receive.receiver ?? user, atLeast: BigInt(receive.atLeast) }
+    : undefined;
   return {
-    account, chainId, user, onchain, contracts, token, forApp, app, data, usesAccount, receive, feeFromProceeds,
+    account, chainId, user, onchain, contracts, token, forApp, app, data, usesAccount, receive, minimum,
+    feeFromProceeds,
   };
 }
 

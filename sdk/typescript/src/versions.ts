@@ -4,6 +4,7 @@ import {
   type Address, type Hex, concat, decodeFunctionData, encodeAbiParameters, getCreate2Address,
   getCreateAddress, isAddressEqual, keccak256, parseAbiParameters, zeroAddress,
 } from 'viem';
+import { requireFullPayout, requireSoundDeposit } from './deposits.js';
 import { VersionError } from './errors.js';
 import { bridgeAbi, reserveAbi } from './generated.js';
 import { type Network, VERSIONS, type Version, getAddresses, rollupClient, versionOf } from './network.js';
@@ -98,8 +99,17 @@ export function accountOf({ bridge }: Contracts, home: number, owner: Address): 
   return cloneOf(bridge, ACCOUNT_CODE, home, owner);
 }
 
-/** Checks that the rollups have the bridge or the Orders that a call goes to, and that it names no other's wrapper. */
-export async function checkTarget(network: Network, call: { chainId: number; to: Address; data: Hex }): Promise<void> {
+/**
+ * Checks that the rollups have the bridge or the Orders that a call goes to, that it names no other's wrapper, and that
+ * its transfer causes no loss.
+ *
+ * @param hasMinimum whether the call is part of an order that has a minimum output
+ */
+export async function checkTarget(
+  network: Network,
+  call: { chainId: number; to: Address; data: Hex },
+  hasMinimum = false,
+): Promise<void> {
   const { chainId, to, data } = call;
   const called = allVersions(network).find((it) => isAddressEqual(it.bridge, to) || isAddressEqual(it.orders, to));
   if (!called) return;
@@ -112,6 +122,10 @@ export async function checkTarget(network: Network, call: { chainId: number; to:
     !transfer || isDeployed(network, transfer.peer, called).catch(() => true),
   ]);
   if (transfer && !peerHasIt) throw lacking(transfer.peer, called);
+  if (!transfer?.amount) return;
+  const { token, peer, minimum } = transfer;
+  if (!wrapper) await requireSoundDeposit(network, called, { home: chainId, atHome: token, peer });
+  else if (!hasMinimum && !minimum) await requireFullPayout(network, wrapper, chainId);
 }
 
 /** Creates the error for a wrapper, or its reserve, that is used with another version than its own. */
@@ -137,12 +151,12 @@ function lacking(chainId: number, { version }: Contracts): VersionError {
     + 'Check your `mailbox`, or ask its admin to deploy them.', version, chainId);
 }
 
-function transferIn(data: Hex): { peer: number; token: Address } | undefined {
+function transferIn(data: Hex): { peer: number; token: Address; amount?: bigint; minimum?: bigint } | undefined {
   try {
     const { functionName, args } = decodeFunctionData({ abi: bridgeAbi, data });
-    if (functionName === 'sendAndCall') return { peer: Number(args[0].chainId), token: args[0].token };
+    if (functionName === 'sendAndCall') return { ...args[0], peer: Number(args[0].chainId) };
     if (functionName === 'introduce') return { peer: Number(args[0]), token: zeroAddress };
-    return functionName === 'send' ? { peer: Number(args[0]), token: args[1] } : undefined;
+    return functionName === 'send' ? { peer: Number(args[0]), token: args[1], amount: args[2] } : undefined;
   } catch {
     return undefined;
   }

@@ -1,8 +1,10 @@
 import {
-  type Account, type Address, BaseError, type Hash, type Hex, type PublicClient, compactSignatureToSignature,
-  encodeFunctionData, parseAbi, parseCompactSignature, parseSignature, serializeSignature, size, slice, toHex, zeroHash,
+  type Account, type Address, BaseError, type Client, type Hash, type Hex, type PublicClient,
+  compactSignatureToSignature, encodeFunctionData, parseAbi, parseCompactSignature, parseSignature, serializeSignature,
+  size, slice, toHex, zeroHash,
 } from 'viem';
 import { WalletError } from './errors.js';
+import * as check from './input.js';
 
 const POLL_MILLIS = 500;
 const OUTAGES = ['HttpRequestError', 'TimeoutError', 'LimitExceededRpcError', 'ResourceUnavailableRpcError'];
@@ -23,6 +25,13 @@ export async function kindOf(rollup: PublicClient, address: Address): Promise<Ki
   const code = await rollup.getCode({ address });
   if (!code) return 'plain';
   return code.startsWith(DELEGATION) ? 'delegated' : 'contract';
+}
+
+/** Returns what a viem client appends to calldata, such as an ERC-8021 tag. */
+export function suffixOf({ dataSuffix = '0x' }: Client): Hex {
+  const suffix = typeof dataSuffix === 'string' ? dataSuffix : dataSuffix.value;
+  check.hex(suffix, 'dataSuffix');
+  return suffix;
 }
 
 /** Normalizes an ECDSA signature to 65 bytes with a v of 27 or 28; returns undefined for any other signature. */

@@ -13,6 +13,7 @@ import { type Network, getAddresses, rollupClient, timeOf } from './network.js';
 import type { Schemas } from './openapi.js';
 import { about, idOf, submit } from './submit.js';
 import { allVersions, checkTarget } from './versions.js';
+import { suffixOf } from './wallet.js';
 
 const MAX_ADDED_LEGS = 8;
 const MAX_VIEWS = 8;
@@ -20,6 +21,8 @@ const MIN_VIEW_BYTES = 48;
 const MAX_VIEW_BYTES = 896;
 const MAX_DEADLINE_SECONDS = 3600;
 const BINDING_GAS = 6200;
+/** The bound of the random wei that each fee cap gains. It mirrors `XtSigner` in the Java SDK. */
+const FEE_CAP_SPREAD = 1 << 20;
 
 /**
  * The optional fields of a call in an xT, in addition to viem's own (`to`, `value`, and `data` or `abi`, `functionName`
@@ -182,6 +185,7 @@ async function prepare<calls extends readonly unknown[]>(
   const given = parameters.calls as readonly any[];
   const own = given.map((call, index) => ownCall(client, call, index));
   await Promise.all(own.map((call) => call.to && checkTarget(network, { ...call, to: call.to })));
+  const plain = own.filter((_, index) => check.calldataOf(given[index]) === '0x');
   const legs = byChain(own);
   if (legs.length === 0) throw new BaseError('An xT needs a call.');
   const serveFrom = client.account?.address ?? legs[0][0].from;
@@ -207,10 +211,11 @@ async function prepare<calls extends readonly unknown[]>(
     prepared = {
       transactions: all.flatMap((calls, i) => calls.map((call, j) => completed(call, proposed[i].transactions[j]))),
       binding: { networkId, hash, deadline: parameters.deadline ?? whole(deadline) },
-      unsafeAlone: unsafeAmong(all, response.unsafeAlone),
+      unsafeAlone: unsafeAmong(all, response.unsafeAlone, plain),
       results: proposed.flatMap((leg) => leg.results),
     };
     await checkBinding(network, prepared);
+    prepared = unique(prepared);
   } catch (error) {
     throw error instanceof BadResponseError ? error : differs('it cannot be read');
   }
@@ -223,6 +228,20 @@ async function prepare<calls extends readonly unknown[]>(
   const reused = response.reused === true;
   if (!reused) reusable.quote = response.quote;
   return { prepared, reused };
+}
+
+/**
+ * Raises each fee cap by a random amount. The queue prepares equal calls alike, so two payments at once would otherwise
+ * be one xT, and both callers would see it succeed.
+ */
+function unique(prepared: PreparedXt): PreparedXt {
+  const random = crypto.getRandomValues(new Uint32Array(prepared.transactions.length));
+  const transactions = prepared.transactions.map((each, index) => (
+    { ...each, maxFeePerGas: each.maxFeePerGas + BigInt(random[index] % FEE_CAP_SPREAD) }
+  ));
+  const { networkId, deadline } = prepared.binding;
+  const binding = { networkId, deadline, hash: bindingHash(networkId, deadline, transactions) };
+  return { ...prepared, transactions, binding };
 }
 
 export async function quoteXt<calls extends readonly unknown[]>(
@@ -343,15 +362,8 @@ async function sendQuoted<calls extends readonly unknown[]>(
     const { prepared } = await prepare(client, network, parameters, reusable, true).catch((error) => {
       throw about(error, { xtId: failure.xtId, xt });
     });
-    // Anybody may submit an aborted xT again, so with another nonce both could run.
-    if (lastNonceOf(prepared) !== lastNonceOf(first.prepared)) throw failure;
     return send(await sign(prepared));
   }
-}
-
-/** Returns the nonce of the call that uses the mailbox in an xT that has a quote. */
-function lastNonceOf({ transactions }: PreparedXt): number | undefined {
-  return byChain(transactions)[0].at(-1)?.nonce;
 }
 
 /** Returns the given signed xT, or prepares and signs the given calls. */
@@ -372,7 +384,7 @@ async function signedXtOf<calls extends readonly unknown[]>(
 function ownCall(client: Client, call: any, index: number): OwnCall {
   const { chainId = client.chain?.id, from = client.account?.address, to, value = 0n } = call;
   if (!chainId || !from) throw new BaseError('A call needs a chainId and a sender, from itself or from the client.');
-  const data = check.calldataOf(call, `calls[${index}].`) + (call.dataSuffix?.slice(2) ?? '');
+  const data = check.calldataOf(call, `calls[${index}].`) + (call.dataSuffix ?? suffixOf(client)).slice(2);
   const { gas, nonce, maxPriorityFeePerGas } = call;
   const given: CallOptions['authorizationList'] = call.authorizationList;
   const authorizationList = given?.map(({ chainId, address, nonce, yParity, r, s }) => (
@@ -451,12 +463,15 @@ function completed(call: OwnCall, response: Schemas['PreparedXt.PreparedTransact
 /**
  * Lists the transactions that do not use the mailbox, and so could be executed without the rest of their xT. Relies on
  * the network's simulation to find them, but always includes plain ether transfers.
+ *
+ * @param plain the calls whose only calldata is a suffix, if any
  */
-function unsafeAmong(legs: OwnCall[][], named?: PreparedXt['unsafeAlone']): PreparedXt['unsafeAlone'] {
+function unsafeAmong(legs: OwnCall[][], named?: PreparedXt['unsafeAlone'], plain: OwnCall[] = []) {
   if (!Array.isArray(named)) throw differs('it does not say which transactions are unsafe alone');
-  return legs.flatMap((calls) => calls.flatMap(({ chainId, data }, index) => {
+  return legs.flatMap((calls) => calls.flatMap((call, index) => {
+    const { chainId, data } = call;
     const isNamed = named.some((position) => position.chainId === chainId && position.index === index);
-    return isNamed || data === '0x' ? [{ chainId, index }] : [];
+    return isNamed || data === '0x' || plain.includes(call) ? [{ chainId, index }] : [];
   }));
 }
 

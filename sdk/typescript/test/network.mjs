@@ -34,10 +34,22 @@ export const bridgeRollup = (address) => ({ method, params }) => (
   { result: method === 'eth_call' ? pad(address) : params[0] === addresses.bridge ? '0x60' : '0x' }
 );
 
+/** Returns a storage with the whole Web Storage API. */
+export function webStorage(items = new Map()) {
+  return {
+    items,
+    getItem: (key) => items.get(key) ?? null,
+    setItem: (key, value) => items.set(key, value),
+    removeItem: (key) => items.delete(key),
+    key: (index) => [...items.keys()][index] ?? null,
+    get length() { return items.size; },
+  };
+}
+
 /** Gives each response once, and then repeats the last. */
 export const inSequence = (...responses) => () => (responses.length > 1 ? responses.shift() : responses[0]);
 
-export async function start(t, routes, settings) {
+export async function start(t, routes, settings, ofClient) {
   const requests = [];
   const server = createServer(async (request, response) => {
     const path = request.url.replace('/api/v1/', '');
@@ -48,7 +60,8 @@ export async function start(t, routes, settings) {
     else response.setHeader('Content-Type', 'application/json').end(JSON.stringify(reply));
   });
   await new Promise((listening) => server.listen(0, '127.0.0.1', listening));
-  t.after(() => server.close().closeAllConnections());
+  const close = () => server.close().closeAllConnections();
+  t.after(close);
 
   const network = { ...devnet, url: `http://127.0.0.1:${server.address().port}`, ...settings };
   const signed = [];
@@ -61,6 +74,7 @@ export async function start(t, routes, settings) {
     },
     chain: defineRollup(network, A),
     transport: http(),
+    ...ofClient,
   }).extend(superblockActions(network));
-  return { network, client, signed, sentTo: (path) => requests.filter((request) => request.path === path) };
+  return { network, client, signed, close, sentTo: (path) => requests.filter((request) => request.path === path) };
 }

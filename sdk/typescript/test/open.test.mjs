@@ -3,11 +3,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
-  createClient, decodeFunctionData, encodeFunctionData, erc20Abi, http, parseEther, parseGwei, zeroAddress,
+  createClient, decodeFunctionData, encodeErrorResult, encodeFunctionData, erc20Abi, http, parseEther, parseGwei,
+  zeroAddress,
 } from 'viem';
 import { bridgeAbi, superblockActions } from '../dist/index.js';
 import { a, abi, b, deployVersion, forwardTo, install, newKey, send, sender, write } from './anvil.mjs';
-import { A, B, abi as shopAbi, account, addresses, app, id, problem, seatTaken, start } from './network.mjs';
+import {
+  A, B, abi as shopAbi, account, addresses, app, id, problem, seatTaken, start, webStorage,
+} from './network.mjs';
 
 const { address: me } = account;
 const { orders } = addresses;
@@ -29,18 +32,18 @@ async function connect(t, quote) {
     relayer: () => ({ address: sender, spenders: [orders] }),
     'orders/quote': () => ({ fee: '5', leastFee: '4', refundFee: '2', returnData: id(42), ...quote }),
   };
-  const started = await start(t, routes);
+  const started = await start(t, routes, { storage: webStorage() });
   const build = (more) => started.client.buildOpenOrder({ ...purchase, ...more });
   /** Fills an order, and has the network report that as an xT. */
-  async function fill({ calls }, xtId = id(1)) {
-    const hash = await write(orders, 'fill', me, termsOf(calls));
+  const fill = async ({ calls }, xtId = id(1)) => report(await write(orders, 'fill', me, termsOf(calls)), xtId);
+  async function report(hash, xtId) {
     const { logs } = await a.request({ method: 'eth_getTransactionReceipt', params: [hash] });
     const xt = { xtId, status: 'INCLUDED', results: [{ chainId: A, transactions: [{ hash, logs }] }] };
     routes[`xts/${xtId}`] = () => xt;
     routes[`xts?hash=${hash}`] = () => ({ items: [{ ...xt, results: undefined }] });
     return hash;
   }
-  return { ...started, routes, build, fill };
+  return { ...started, routes, build, fill, report };
 }
 
 const termsOf = (calls) => decodeFunctionData({ abi, data: calls.at(-1).data }).args[0];
@@ -82,7 +85,71 @@ test('an order that would fail is not built, even with a recent quote', async (t
   await assert.rejects(build({ quote }), { name: 'XtFailedError', shortMessage: /seat taken/ });
 });
 
-test('a token gets an exact approval if it needs one, after a reset if it is like USDT', async (t) => {
+const tooLittle = problem(422, 'would-fail', {
+  reason: { chains: [A], revertData: encodeErrorResult({ abi, errorName: 'ReceivedTooLittle', args: [1n, 9n] }) },
+});
+
+test('an order whose minimum is out of reach is built only as a limit order', async (t) => {
+  const { client, routes, build } = await connect(t);
+  const reachable = routes['orders/quote'];
+  routes['orders/quote'] = ({ receive }) => (receive ? tooLittle : reachable());
+  const receive = { chainId: A, token: gold, atLeast: 9n };
+  const refusal = { name: 'XtFailedError', shortMessage: /you would receive 1, and the minimum is 9/ };
+
+  await assert.rejects(client.quoteOrder({ ...purchase, receive, onchain: true }), refusal);
+  await assert.rejects(build({ receive }), refusal);
+  await assert.rejects(build({ receive, inBatch: true }), refusal);
+  assert.deepEqual(client.getPendingOrders(), []);
+  await client.quoteOrder({ ...purchase, receive, onchain: true, limitOrder: true });
+  assert.equal(termsOf((await build({ receive, limitOrder: true })).calls).order.receiveAtLeast, 9n);
+  await build({ receive: { ...receive, atLeast: 0n } });
+});
+
+test("an order may rely on its batch's earlier calls, and then offers maxFee", async (t) => {
+  const { routes, build } = await connect(t);
+  routes['orders/quote'] = () => problem(422, 'balance-too-low');
+  await assert.rejects(build(), { problem: 'balance-too-low' });
+  const { fee, refundFee } = await build({ inBatch: true, maxFee: 8n });
+  assert.deepEqual([fee, refundFee], [8n, 8n]);
+
+  routes['orders/quote'] = () => problem(422, 'token-not-accepted');
+  await assert.rejects(build({ inBatch: true }), { problem: 'token-not-accepted' });
+});
+
+test('an on-chain order is pending from before its transaction until a wait reports its outcome', async (t) => {
+  const { client, build, fill } = await connect(t);
+  const [{ abi: _, ...filled }, unsent] = [await build(), await build()];
+  assert.deepEqual(client.getPendingOrders()[0], filled);
+  await open(filled);
+  await assert.rejects(client.waitForOpenOrder({ ...filled, timeout: 1 }), { name: 'WaitTimeoutError' });
+  await fill(filled);
+  await expire(unsent);
+
+  const [first, second] = client.getPendingOrders();
+  assert.equal((await client.waitForOrder({ signed: first })).xtId, id(1));
+  await assert.rejects(client.waitForOrder({ signed: second }), { name: 'OrderNotOpenedError' });
+  assert.deepEqual(client.getPendingOrders(), []);
+});
+
+test("an empty signed order with an order's ID as its nonce does not pass for that order", async (t) => {
+  const { client, routes, build, fill, report, signed, sentTo } = await connect(t, { fee: '0', leastFee: '0' });
+  const order = await build();
+  await open(order);
+  const twin = await client.signOrder({ ...purchase, spend: { token: gold } });
+  const permit = { ...twin.permit, nonce: BigInt(order.orderId) };
+  const signature = await account.signTypedData({ ...signed[0], message: { ...signed[0].message, ...permit } });
+  await report(await write(orders, 'execute', me, permit, twin.order, signature, '0x'), id(2));
+  routes[`orders/${order.orderId}`] = () => ({ status: 'FILLED', xtId: id(2) });
+
+  let hasEnded = false;
+  const waiting = client.waitForOpenOrder(order).finally(() => { hasEnded = true; });
+  await until(() => hasEnded || sentTo(`orders/${order.orderId}`).length > 1);
+  assert.equal(hasEnded, false);
+  await fill(order);
+  assert.equal((await waiting).xtId, id(1));
+});
+
+test('a token gets an exact approval whatever it has today, after a reset if it is like USDT', async (t) => {
   const { build } = await connect(t);
   const inGold = () => build({ spend: { token: gold, amount: 100n } });
   const approved = ({ calls }) =>
@@ -96,15 +163,17 @@ test('a token gets an exact approval if it needs one, after a reset if it is lik
   assert.deepEqual(approved(order), [[orders, 0n], [orders, 105n]]);
   await open(order);
   await approve(105n);
-  assert.deepEqual(approved(await inGold()), []);
+  const batch = [await inGold(), await inGold()];
+  for (const each of batch) await open(each);
 });
 
 test("a relayer cannot keep the input as a refund's fee, and a deadline must be one that Orders takes", async (t) => {
   const { build } = await connect(t, { refundFee: '100' });
   const fromProceeds = { feeFromProceeds: true, receive: { chainId: A, token: gold, atLeast: 1n }, maxFee: 1000n };
   const refundFeeOf = async (more) => termsOf((await build(more)).calls).refundFee;
-  assert.deepEqual([await refundFeeOf(), await refundFeeOf(fromProceeds)], [6n, 1n]);
-  assert.deepEqual([await refundFeeOf({ maxRefundFee: 0n }), await refundFeeOf({ maxRefundFee: 999n })], [0n, 100n]);
+  assert.deepEqual([await refundFeeOf(), await refundFeeOf(fromProceeds)], [5n, 0n]);
+  assert.deepEqual([await refundFeeOf({ maxRefundFee: 0n }), await refundFeeOf({ maxRefundFee: 999n })], [0n, 5n]);
+  assert.equal(await refundFeeOf({ ...fromProceeds, maxRefundFee: 7n }), 7n);
   const now = Number((await a.getBlock()).timestamp);
   await assert.rejects(build({ deadline: now + 8 * 86_400 }), { field: 'deadline', shortMessage: /seven days/ });
   await assert.rejects(build({ deadline: now + 30 }), { field: 'deadline', shortMessage: /60 seconds/ });

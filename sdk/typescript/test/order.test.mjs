@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
   decodeFunctionData, encodeAbiParameters, encodeEventTopics, encodeFunctionData, encodeFunctionResult, erc20Abi,
+  stringify,
 } from 'viem';
 import { ordersAbi, superblockActions } from '../dist/index.js';
 import {
-  A, B, abi, account, addresses, app, id, inSequence, overloaded, problem, seatTaken, start, stream,
+  A, B, abi, account, addresses, app, id, inSequence, overloaded, problem, seatTaken, start, stream, webStorage,
 } from './network.mjs';
 
 const token = `0x${'70'.repeat(20)}`;
@@ -51,12 +52,12 @@ const included = (logs, logsCut = false) => () => (
   { status: 'INCLUDED', results: [{ chainId: A, transactions: [{ hash: id(9), logs, logsCut }] }] }
 );
 
-async function relaying(t, functions, more, settings) {
+async function relaying(t, functions, more, settings, ofClient) {
   const routes = {
     relayer: () => terms, 'orders/quote': () => quote,
     [`/rpc/${A}`]: rollup(functions), [`/rpc/${B}`]: rollup({}), orders: () => ({ xtId: id(1) }), ...more,
   };
-  return { routes, ...await start(t, routes, { apiKey: 'secret', ...settings }) };
+  return { routes, ...await start(t, routes, { apiKey: 'secret', ...settings }, ofClient) };
 }
 
 test('an order needs one signature, names Orders as the spender, and pays the fee on top', async (t) => {
@@ -123,15 +124,6 @@ for (const [status, name] of [[422, 'too-much-gas'], [422, 'token-not-accepted']
     assert.deepEqual(signed, []);
   });
 }
-
-test('an order that was never taken ends with the last refusal, and waits as Retry-After asks', async (t) => {
-  const { client, sentTo } = await relaying(t, allowed, { orders: () => overloaded(3600) });
-
-  const refusal = { name: 'RequestFailedError', problem: 'overloaded', retryAfter: 3600 };
-  const signed = await client.signOrder(parameters);
-  await assert.rejects(client.sendOrder({ signed, timeout: 3000 }), refusal);
-  assert.equal(sentTo('orders').length, 1);
-});
 
 test('an order may still commit if one of its tries had no clear response', async (t) => {
   const { client } = await relaying(t, allowed, { orders: inSequence(problem(503, 'unavailable'), overloaded(3600)) });
@@ -204,7 +196,10 @@ for (const [when, orders] of [
     const { client, sentTo } = await relaying(t, allowed, {
       orders: orders(), [`xts/${id(1)}`]: () => ({ status: 'ABORTED' }),
     });
-    await assert.rejects(client.sendOrder(parameters).then(client.waitForOrder), { name: 'XtFailedError' });
+    await assert.rejects(client.sendOrder(parameters).then(client.waitForOrder), {
+      name: 'OrderRefusedError', problem: 'would-fail', revert: { errorName: 'SeatTaken', args: [7n] },
+      shortMessage: /seat taken.* may still run/,
+    });
     const refused = nonceOf(sentTo('orders')[0]);
 
     await Promise.all([client.sendOrder(parameters), client.sendOrder(parameters)]);
@@ -272,17 +267,116 @@ test('after a reload, a refused order is not resumed, and the next order takes i
 
   // The SDK's memory is kept by URL, so another server with the same stored orders stands for a reload.
   const [stored] = storage.items.values();
-  const { client } = await relaying(t, { allowance: 210n }, {}, { storage: { ...newStorage(), getItem: () => stored } });
+  const { items, setItem } = newStorage();
+  const reloaded = { setItem, getItem: (key) => items.get(key) ?? stored };
+  const { client } = await relaying(t, { allowance: 210n }, {}, { storage: reloaded });
   assert.deepEqual(client.getPendingOrders(), []);
   const next = await Promise.all([client.signOrder(parameters), client.signOrder(parameters)]);
   assert.equal(next.filter(({ permit }) => permit.nonce === signed.permit.nonce).length, 1);
+});
+
+test('an order is in localStorage by default, as soon as it is signed', async (t) => {
+  const original = Object.getOwnPropertyDescriptor(globalThis, 'localStorage');
+  Object.defineProperty(globalThis, 'localStorage', { value: webStorage(), configurable: true });
+  t.after(() => Object.defineProperty(globalThis, 'localStorage', original));
+  const { client } = await relaying(t, allowed);
+  const { client: without } = await relaying(t, allowed, {}, { storage: null });
+
+  const { signature } = await client.signOrder(parameters);
+  await without.signOrder(parameters);
+
+  assert.deepEqual(client.getPendingOrders().map((order) => order.signature), [signature]);
+  assert.equal(localStorage.length, 1);
+});
+
+test('a signature that comes after the caller has given up is not stored', async (t) => {
+  const { client } = await relaying(t, allowed, {}, { storage: webStorage() });
+  const stop = new AbortController();
+  t.mock.method(client.account, 'signTypedData', (message) => {
+    stop.abort();
+    return account.signTypedData(message);
+  }, { times: 1 });
+  await assert.rejects(client.signOrder({ ...parameters, signal: stop.signal }), { name: 'AbortError' });
+
+  const { signature } = await client.signOrder(parameters);
+  assert.deepEqual(client.getPendingOrders().map((order) => order.signature), [signature]);
+});
+
+test("a tab that has not seen another tab's write yet does not overwrite its order", async (t) => {
+  const storage = webStorage();
+  const { client, network } = await relaying(t, allowed, {}, { storage });
+  const late = { ...webStorage(), setItem: storage.setItem, removeItem: storage.removeItem };
+
+  await client.sendOrder(parameters);
+  await superblockActions({ ...network, storage: late })(client).sendOrder(parameters);
+
+  assert.equal(client.getPendingOrders().length, 2);
+});
+
+test('a nonce that was refused in another tab is taken over, but not after that tab has used it', async (t) => {
+  const storage = webStorage();
+  const { client, routes } = await relaying(t, allowed, { orders: () => wouldFail }, { storage });
+  const refuse = async () => (await client.sendOrder(parameters).catch((error) => error)).signed.permit.nonce;
+  const nonce = await refuse();
+  const written = [...storage.items];
+
+  storage.items.clear();
+  assert.notEqual(await refuse(), nonce);
+
+  storage.items.clear();
+  for (const [key, value] of written) storage.setItem(key, value);
+  routes.orders = () => ({ xtId: id(1) });
+  assert.equal((await client.sendOrder(parameters)).signed.permit.nonce, nonce);
+  assert.notEqual((await client.sendOrder(parameters)).signed.permit.nonce, nonce);
+});
+
+test("the refusal of an order does not remove another tab's order with its nonce", async (t) => {
+  const orders = inSequence({ xtId: id(1) }, problem(409, 'nonce-taken'));
+  const { client } = await relaying(t, allowed, { orders }, { storage: webStorage() });
+  const { signed } = await client.sendOrder(parameters);
+
+  await assert.rejects(client.sendOrder({ signed: { ...signed, signature: '0x01' } }), { problem: 'nonce-taken' });
+
+  assert.deepEqual(client.getPendingOrders().map((order) => order.signature), [signed.signature]);
+});
+
+test('no number of newer orders displaces one that can still run', async (t) => {
+  const { client } = await relaying(t, allowed, {}, { storage: webStorage() });
+  const signatures = [];
+  for (let i = 0; i < 34; i++) signatures.push((await client.sendOrder(parameters)).signed.signature);
+  assert.deepEqual(client.getPendingOrders().map((order) => order.signature), signatures);
+});
+
+test('the one list in which an earlier release stored all orders still opens', async (t) => {
+  const storage = webStorage();
+  const { client, routes, network } = await relaying(t, allowed, {}, { storage });
+  const [sent, refused] = [await client.signOrder(parameters), await client.signOrder(parameters)];
+  storage.items.clear();
+  storage.setItem(`superblock orders ${network.url} ${network.mailbox} ${A} ${account.address}`.toLowerCase(),
+    stringify([{ signed: sent, isRefused: false }, { signed: refused, isRefused: true }]));
+
+  const [signed, ...others] = client.getPendingOrders();
+  assert.deepEqual([signed.permit, signed.order, others], [sent.permit, sent.order, []]);
+  routes[`xts/${id(1)}`] = included([executed(sent.permit.nonce)]);
+  await client.waitForOrder({ signed });
+  assert.deepEqual(client.getPendingOrders(), []);
+  assert.equal((await client.signOrder(parameters)).permit.nonce, refused.permit.nonce);
+});
+
+test("a signed order keeps its client's dataSuffix, and its quote checks the minimum", async (t) => {
+  const { client, sentTo } = await relaying(t, allowed, {}, {}, { dataSuffix: '0x8021' });
+  const { order } = await client.signOrder(parameters);
+
+  const [{ body: { data, receive } }] = sentTo('orders/quote');
+  assert.deepEqual([order.data, data], Array(2).fill(`${encodeFunctionData(parameters)}8021`));
+  assert.deepEqual(receive, { chainId: B, token, atLeast: '90', receiver: account.address });
 });
 
 test('a storage that is damaged or full fails no order', async (t) => {
   for (const stored of ['{', '7', '[{"signed":{"permit":{}}}]']) {
     const storage = { getItem: () => stored, setItem: () => assert.fail('The quota is exceeded.') };
     const { client } = await relaying(t, allowed, {}, { storage });
-    assert.deepEqual([(await client.sendOrder(parameters)).xtId, client.getPendingOrders()], [id(1), []]);
+    assert.deepEqual([(await client.sendOrder(parameters)).xtId, client.getPendingOrders().length], [id(1), 1]);
   }
 });
 

@@ -27,6 +27,10 @@ await Promise.all([
 await create(b, 'Mailbox', admin);
 await b.setStorageAt({ address: v2.mailbox, index: ADMIN_SLOT, value: pad(admin) });
 await onB(admin, v2.bridge, bridgeAbi, 'setUnlimitedByDefault', true);
+// The mailbox of A only has to name its admin.
+await a.setCode({ address: v2.mailbox, bytecode: `0x7f${pad(sender).slice(2)}60005260206000f3` });
+const unlimited = encodeFunctionData({ abi: bridgeAbi, functionName: 'setUnlimitedByDefault', args: [true] });
+await send({ to: v2.bridge, data: unlimited });
 
 /** Deploys a reserve with this stock of both tokens, and returns its entry in the network's list. */
 async function open(token, local, fee, stock, version = 2) {

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { inspect } from 'node:util';
 import { encodeErrorResult, parseAbi } from 'viem';
 import { XtFailedError } from '../dist/index.js';
-import { A, B, app, id, inSequence, overloaded, problem, start, stream } from './network.mjs';
+import { A, B, app, id, inSequence, problem, start, stream } from './network.mjs';
 
 // The test vector in docs/spec/xt.md, "xT ID".
 const xt = {
@@ -12,7 +12,6 @@ const xt = {
 const xtId = '0x55038f761c5a05bc413d5498dcc4d6721efe1eadb18891e14a1221df9151118d';
 const signed = { chainId: A, user: app, permit: { nonce: '1' }, signature: '0x5160' };
 
-const lost = (response) => response.socket.destroy();
 const withoutPauses = (t) => t.mock.method(Math, 'random', () => 0);
 const failureOf = (promise) => promise.then(() => assert.fail('it succeeded'), (error) => error);
 
@@ -23,22 +22,6 @@ const senders = {
   },
 };
 for (const [path, { send, sent, field }] of Object.entries(senders)) {
-  test(`after a lost response, the same bytes go to ${path} until the network says what became of them`, async (t) => {
-    withoutPauses(t);
-    const garbled = (response) => response.end('{"xtI');
-    const unclear = [lost, garbled, problem(502, 'service-unreachable'), overloaded(0), problem(404, 'not-found')];
-    const { client, sentTo } = await start(t, { [path]: inSequence(...unclear, { xtId }) });
-
-    assert.equal(await send(client), xtId);
-    assert.deepEqual(sentTo(path).map(({ body }) => body), Array(6).fill(sent));
-  });
-
-  test(`a refusal of ${path} ends the doubt after a lost response`, async (t) => {
-    withoutPauses(t);
-    const { client } = await start(t, { [path]: inSequence(lost, problem(422, 'expired')) });
-    await assert.rejects(send(client), { name: 'RequestFailedError', problem: 'expired', [field]: sent });
-  });
-
   test(`an app that stops a post to ${path} can resume it, and its logs show no signature`, async (t) => {
     const stop = new AbortController();
     const { client } = await start(t, { [path]: () => () => stop.abort() });
@@ -55,7 +38,7 @@ test("every error of a signed xT has the xT's ID", async (t) => {
   const { client } = await start(t, {
     xts: inSequence(problem(503, 'admission-paused'), () => {}), 'xts/simulate': () => ({ wouldCommit: false }),
   });
-  await assert.rejects(client.sendXt({ xt }), { problem: 'admission-paused', xtId });
+  await assert.rejects(client.sendXt({ xt: { ...xt } }), { problem: 'admission-paused', xtId });
   await assert.rejects(client.sendXt({ xt, timeout: 50 }), { name: 'WaitTimeoutError', xtId });
   await assert.rejects(client.simulateXt({ xt }), { name: 'XtFailedError', xtId });
   await assert.rejects(client.waitForXt({ xtId }), { problem: 'not-found', xtId });

@@ -1,9 +1,11 @@
 // Deploys the real contracts' versions step by step, and checks which one the SDK chooses. The tests run in order.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeDeployData, encodeFunctionData, erc20Abi, toHex, zeroAddress } from 'viem';
+import { encodeDeployData, encodeFunctionData, erc20Abi, pad, parseEther, toHex, zeroAddress } from 'viem';
 import { bridgeAbi, getReserveBytecode, reserveAbi, reserveBytecode } from '../dist/index.js';
-import { a, b, deployVersion, forwardTo, install, newKey, send, sender, v1, wrapperOn } from './anvil.mjs';
+import {
+  a, abi as modelsAbi, b, deployVersion, forwardTo, install, newKey, send, sender, v1, wrapperOn,
+} from './anvil.mjs';
 import { A, B, abi, account, addresses as v2, app, start } from './network.mjs';
 
 const gold = newKey().address;
@@ -23,6 +25,22 @@ const toB = (more) => ({ chainId: B, spend: { token: gold, amount: 5n }, calls: 
 const sendEther = (version) => ofBridge(version, 'send', B, zeroAddress, 1n, app);
 const lacks = (chainId) =>
   ({ name: 'VersionError', chainId, needed: 2, shortMessage: new RegExp(`^Rollup ${chainId}`) });
+
+const returning = (word) => `0x7f${pad(word).slice(2)}60005260206000f3`;
+const call = (rollup, account, { address: to, ...rest }) =>
+  send({ account, to, data: encodeFunctionData(rest) }, rollup);
+
+/** Locks 10 of a new token on B for A, and returns its wrapper on A and a way to take tokens from the bridge. */
+async function lockedOnB(version) {
+  const token = newKey().address;
+  const ofToken = (functionName, ...args) => ({ address: token, abi: modelsAbi, functionName, args });
+  await Promise.all([install('Usdt', token, b), b.setBalance({ address: version.bridge, value: parseEther('1') })]);
+  await call(b, sender, ofToken('mint', sender, 10n));
+  await call(b, sender, ofToken('approve', version.bridge, 10n));
+  await call(b, sender, ofBridge(version, 'send', A, token, 10n, sender));
+  const seize = () => call(b, version.bridge, ofToken('transfer', app, 2n));
+  return { token, wrapper: await wrapperOn(a, version, B, token), seize };
+}
 
 async function reserveOnB(version, bytecode) {
   const args = [await wrapperOn(b, version, A, gold), zeroAddress, 0n, sender];
@@ -129,6 +147,12 @@ test('a user keeps their older remote account, unless only the newer one holds w
   await install('Wallet', older, b);
   const withdrawal = toB({ spend: undefined, returnHome: B, returnToken: gold });
 
+  // No deposit bypasses the newest bridge's limits, which both admins must choose.
+  for (const rollup of [a, b]) {
+    assert.deepEqual([(await client.buildRoute(toB())).version, (await client.buildRoute(withdrawal)).version], [2, 1]);
+    await rollup.setCode({ address: v2.mailbox, bytecode: returning(sender) });
+    await call(rollup, sender, ofBridge(v2, 'setUnlimitedByDefault', true));
+  }
   assert.equal((await client.buildRoute(toB())).account, older);
   assert.deepEqual([await client.getRemoteAccount(), await client.getRemoteAccount({ chainId: B })], [older, older]);
   assert.deepEqual([await pinned.getRemoteAccount(), (await pinned.buildRoute(toB())).account], [newer, newer]);
@@ -146,4 +170,53 @@ test('a route for a contract uses its account, and pays it', async (t) => {
   assert.equal(route.account, await a.readContract(ofBridge(v2, 'accountOf', A, app)));
   assert.equal(route.call(1n).args[0].receiver, app);
   assert.throws(() => route.order(1n), /is for the sender/);
+});
+
+const reverting = (errorName) => (error) => {
+  assert.equal(error.revert?.errorName, errorName, error);
+  return true;
+};
+
+test('version 1 takes no rebasing token, but lets a position in it be withdrawn', async (t) => {
+  const [{ client, sentTo }, { client: pinned }] = [await connect(t), await connect(t, { version: 1 })];
+  const token = newKey().address;
+  // It responds to every function, and so to `sharesOf`.
+  await Promise.all([a, b].map((rollup) => rollup.setCode({ address: token, bytecode: returning('0x01') })));
+  const [spend, refusal] = [{ token, amount: 5n }, reverting('RebasingToken')];
+
+  await assert.rejects(client.buildRoute(toB({ spend })), refusal);
+  await assert.rejects(pinned.buildRoute(toB({ spend })), refusal);
+  await assert.rejects(client.buildRoute(toB({ returnHome: B, returnToken: token })), refusal);
+  await assert.rejects(client.sendXt({ calls: [asCall(ofBridge(v1, 'send', B, token, 5n, sender))] }), refusal);
+  assert.deepEqual(sentTo('xts/prepare'), []);
+  assert.equal((await client.buildRoute(toB({ spend: undefined, returnHome: B, returnToken: token }))).version, 1);
+});
+
+test('during a shortfall, version 1 takes no deposit, and its wrappers still go home', async (t) => {
+  const { client } = await connect(t);
+  const { token, wrapper, seize } = await lockedOnB(v1);
+  const purchase = toB({ returnHome: B, returnToken: token });
+  assert.equal((await client.buildRoute(purchase)).version, 1);
+
+  await seize();
+
+  await assert.rejects(client.buildRoute(purchase), reverting('TokenShortfall'));
+  assert.equal((await client.buildRoute(toB({ spend: { token: wrapper, amount: 5n } }))).version, 1);
+});
+
+test('during a shortfall, a wrapper of version 2 goes home only with a minimum', async (t) => {
+  const { client } = await connect(t);
+  const { token, wrapper, seize } = await lockedOnB(v2);
+  const spend = { token: wrapper, amount: 10n };
+  const home = ofBridge(v2, 'send', B, wrapper, 10n, sender);
+  await client.buildOpenOrder({ ...home, spend });
+
+  await seize();
+
+  const refusal = { name: 'XtFailedError', shortMessage: /holds 8 of the 10/, message: /name a minimum/ };
+  await assert.rejects(client.sendXt({ calls: [asCall(home)] }), refusal);
+  await assert.rejects(client.buildOpenOrder({ ...home, spend }), refusal);
+  await assert.rejects(client.buildRoute(toB({ spend })), refusal);
+  await client.buildOpenOrder({ ...home, spend, receive: { chainId: B, token, atLeast: 8n, receiver: sender } });
+  await client.buildOpenOrder((await client.buildRoute(toB({ spend, returnToken: gold }))).order(1n));
 });

@@ -59,6 +59,33 @@ test('sendXt signs the call and the added leg, bound to its own mailbox', async 
   for (const { accessList } of sent) assert.deepEqual(accessList, [entry]);
 });
 
+test('equal calls that are prepared alike become different xTs with the same tips', async (t) => {
+  const { client, sentTo } = await start(t, { 'xts/prepare': preparing(), xts: () => ({ xtId: id(1) }) });
+  const payment = { calls, deadline: now() + 60 };
+
+  await Promise.all([client.sendXt(payment), client.sendXt(payment)]);
+
+  const [one, other] = sentTo('xts').map(({ body }) => body.transactions.flatMap((leg) => leg.rawTransactions));
+  assert.notDeepEqual(one, other);
+  for (const { nonce, maxPriorityFeePerGas, maxFeePerGas } of [...one, ...other].map((raw) => parseTransaction(raw))) {
+    assert.deepEqual([nonce, maxPriorityFeePerGas], [3, 1n]);
+    assert.ok(maxFeePerGas >= 20n && maxFeePerGas < 20n + 2n ** 20n);
+  }
+});
+
+for (const dataSuffix of ['0x8021', { value: '0x8021' }]) {
+  test(`a client's dataSuffix as ${typeof dataSuffix} is kept, and hides no plain payment`, async (t) => {
+    const { client } = await start(t, { 'xts/prepare': preparing() }, {}, { dataSuffix });
+    const data = encodeFunctionData(calls[0]);
+
+    const { transactions, unsafeAlone } =
+      await client.prepareXt({ calls: [calls[0], { ...calls[0], dataSuffix: '0x01' }, { to: app, value: 1n }] });
+
+    assert.deepEqual(transactions.map((each) => each.data), [`${data}8021`, `${data}01`, '0x8021', serve.data]);
+    assert.deepEqual(unsafeAlone, [{ chainId: A, index: 2 }]);
+  });
+}
+
 test('sendXt signs and binds an authorization, and nothing if the network drops it', async (t) => {
   const authorization = await account.signAuthorization({ address: app, chainId: A, nonce: 4 });
   const delegating = [{ ...calls[0], authorizationList: [authorization] }];
@@ -154,7 +181,7 @@ const attacks = {
   'a value': [own({ value: '1' }), /binding belongs to other/],
   'another nonce than the chosen one': [own({ nonce: 9 }), /binding belongs/, { calls: [{ ...calls[0], nonce: 4 }] }],
   'a further transaction': [({ legs }) => legs[0].transactions.push(legs[0].transactions[0]), /does not serve/],
-  'a fee above the cap': [own({ maxFeePerGas: 1e13 }), /may cost 1\.0+2 ether, and maxFee allows 0.1/],
+  'a fee above the cap': [own({ maxFeePerGas: 1e13 }), /may cost 1\.000000\d+ ether, and maxFee allows 0.1/],
   'a fee above its own cap': [() => {}, /maxFee allows/, { maxFee: 3_999_999n }],
   'a far deadline': [({ binding }) => (binding.deadline += 3600), /over an hour away/],
   'a later deadline than the chosen one': [({ binding }) => binding.deadline++, /binding belongs/, { deadline: now() }],
@@ -315,7 +342,6 @@ for (const [when, endings, onRequote, sent] of [
   ['it was cancelled', ['CANCELLED'], undefined, 1],
   ['the second xT fails too', ['ABORTED'], undefined, 2],
   ['its simulation fails', ['ABORTED'], (response) => Object.assign(response, { wouldCommit: false }), 1],
-  ['both xTs could run', ['ABORTED'], ({ legs }) => legs[0].transactions[0].nonce++, 1],
 ]) {
   test(`an xT from a quote is not signed again if ${when}`, async (t) => {
     const { client, quote, signed } = await quoting(t, endings, onRequote);
@@ -325,6 +351,11 @@ for (const [when, endings, onRequote, sent] of [
     assert.equal(signed.length, 2 * sent);
   });
 }
+
+test('an aborted xT is final, so its calls are sent again although their nonce has moved', async (t) => {
+  const { client, quote } = await quoting(t, ['ABORTED', 'INCLUDED'], ({ legs }) => legs[0].transactions[0].nonce++);
+  assert.equal((await client.sendXtSync({ calls, quote })).status, 'INCLUDED');
+});
 
 test('only sendXtSync takes a quote, because it sees the xT fail', async (t) => {
   const { client, quote } = await quoting(t, ['INCLUDED']);

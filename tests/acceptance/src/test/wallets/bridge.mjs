@@ -55,8 +55,8 @@ await report('later route', await a.waitForXt({ xtId: bought, until: 'INCLUDED' 
 const asWrapper = await purchase(amount, [], { returnHome: B, returnToken: gold });
 await a.quoteXt({ calls: [asWrapper.call(90n * amount)] });
 const nothing = await a.buildRoute({ chainId: B, returnToken: gold, calls: () => [] });
-await assert.rejects(a.quoteOrder({ ...nothing.order(1n), args: [{ ...nothing.order(1n).args[0], minimum: 0n }] }),
-  /the app pays only 0/);
+const withoutMinimum = { args: [{ ...nothing.order(1n).args[0], minimum: 0n }], limitOrder: true };
+await assert.rejects(a.quoteOrder({ ...nothing.order(1n), ...withoutMinimum }), /the app pays only 0/);
 
 // A call takes one GOLD. The route delivers exactly that, or more, and does what its quote says by key and by order.
 const goldOf = (rollup, owner) => read(rollup, { address: gold, abi: erc20Abi }, 'balanceOf', owner);

@@ -125,7 +125,7 @@ public record FirstAppFailures(FirstApp app, Browser browser) {
     browser.awaitText(".waiting p", ON_ITS_WAY);
     app.runScript(TRADE.formatted("gold", "weth", 1000));
     execute("release()");
-    browser.awaitParts(".failed p", "You would get only 0.081", "Nothing was swapped.");
+    browser.awaitParts(".failed p", "You would get only 0.081", "Your order may still run");
 
     FirstApp.swap(browser, "");
     browser.awaitParts(".done p", "You swapped 10 GOLD for 0.081");
