@@ -1,6 +1,7 @@
 package network.superblock.client;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import network.superblock.api.Problem;
 import network.superblock.protocol.UntrustedText;
@@ -30,12 +31,18 @@ public abstract sealed class ApiException extends RuntimeException {
   public abstract boolean isTemporary();
 
   /** The server responded with a status of 300 or more. */
-  public static final class Refused extends ApiException {
+  public static sealed class Refused extends ApiException {
     private final transient Problem problem;
     private final Duration retryAfter;
 
     Refused(Problem problem, Duration retryAfter) {
-      super("%s (%d): %s".formatted(problem.title(), problem.status(), problem.detail()), null);
+      this(problem, retryAfter, "");
+    }
+
+    private Refused(Problem problem, Duration retryAfter, String warning) {
+      super(
+          "%s%s (%d): %s".formatted(warning, problem.title(), problem.status(), problem.detail()),
+          null);
       this.problem = problem;
       this.retryAfter = retryAfter;
     }
@@ -59,14 +66,37 @@ public abstract sealed class ApiException extends RuntimeException {
       return is("overloaded") || is("rate-limited");
     }
 
+    /** Returns whether this is a reverse proxy's 429 response, which has no problem type. */
+    boolean isProxysLimit() {
+      return problem.type().equals("about:blank") && problem.status() == 429;
+    }
+
     @Override
     public boolean isTemporary() {
-      // A reverse proxy's 429 response has no RFC 9457 problem type, but is retryable too.
-      var isProxysLimit = problem.type().equals("about:blank") && problem.status() == 429;
       return problem.status() >= 500
           || problem.status() == 408
           || is("rate-limited")
-          || isProxysLimit;
+          || isProxysLimit();
+    }
+  }
+
+  /**
+   * The relayer has refused a signed order. It stays valid, so anybody who has seen it can run it
+   * until its deadline. Sign its replacement with the same nonce, so that only one of them can run.
+   */
+  public static final class OrderRefused extends Refused {
+    private final Instant validUntil;
+
+    OrderRefused(Refused refusal, Instant validUntil) {
+      super(
+          refusal.problem(),
+          refusal.retryAfter(),
+          "the refused order stays valid, and may still run until %s. ".formatted(validUntil));
+      this.validUntil = validUntil;
+    }
+
+    public Instant validUntil() {
+      return validUntil;
     }
   }
 

@@ -17,7 +17,7 @@ import network.superblock.ethereum.Hash32;
  * as one batch of a smart wallet.
  *
  * @param orderId the ID by which {@link SuperblockClient#waitForOpenOrder} follows the order
- * @param calls any approvals of the token, and then {@code open}
+ * @param calls the approvals of a token, and then {@code open}
  */
 public record OpenOrder(Hash32 orderId, List<UnsignedCall> calls) {
 
@@ -29,6 +29,9 @@ public record OpenOrder(Hash32 orderId, List<UnsignedCall> calls) {
    * Builds the calls without a request.
    *
    * @param allowance how much of the order's token {@code Orders} may take from the user already
+   * @throws IllegalArgumentException if a refund would cost more than the order's fee, with which a
+   *     relayer would gain by letting the order expire. A fee from the proceeds is in another
+   *     token, so such an order's refund must be free
    */
   public static OpenOrder of(
       AppContracts contracts,
@@ -36,10 +39,17 @@ public record OpenOrder(Hash32 orderId, List<UnsignedCall> calls) {
       Address user,
       OnchainOrder order,
       BigInteger allowance) {
+    var limit = order.order().paysFromProceeds() ? BigInteger.ZERO : order.order().fee();
+    if (order.refundFee().compareTo(limit) > 0) {
+      throw new IllegalArgumentException(
+          "refundFee is %s, and this order's fee allows at most %s"
+              .formatted(order.refundFee(), limit));
+    }
     var orders = contracts.orders();
     var isEther = order.token().equals(Address.ZERO);
     var calls = new ArrayList<UnsignedCall>();
-    if (!isEther && allowance.compareTo(order.amount()) < 0) {
+    // Today's allowance does not count, because an earlier call of the same batch may spend it.
+    if (!isEther && order.amount().signum() > 0) {
       // Tokens like USDT refuse to replace an allowance, and tokens like BNB refuse a needless
       // zero.
       if (allowance.signum() > 0) {

@@ -1,7 +1,5 @@
 package network.superblock.client;
 
-import static java.util.Objects.requireNonNull;
-
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import network.superblock.api.xt.PreparedXt;
@@ -63,12 +61,13 @@ public final class ReusableQuote {
   /**
    * Prepares, signs and submits calls, and waits until their xT is {@code INCLUDED}. If an xT from
    * a reused quote aborts, or expires at its default deadline, this simulates the calls and sends
-   * them once more. The second xT has the same nonce, so only one of the two can ever run.
+   * them once more.
    *
    * @throws XtException.WouldFail if a simulation shows that the calls would not commit
    * @throws XtException as {@link XtSigner#sign} and {@link SuperblockClient#waitFor} do
    */
   public SubmissionReport sendAndWait(UnsignedXt calls, XtSigner signer) {
+    WayHome.requireFullPayout(client, calls);
     var prepared = client.withBackOff(() -> prepare(calls));
     try {
       return commit(calls, prepared, signer);
@@ -78,18 +77,13 @@ public final class ReusableQuote {
       if (!prepared.reusesQuote() || (status != StatusName.ABORTED && !hasTimeLeft)) {
         throw ended;
       }
-      var again = client.withBackOff(() -> simulate(calls));
-      // Anybody may submit an aborted xT again, so with another nonce both could run.
-      if (again.wouldCommit() && lastNonceOf(again) != lastNonceOf(prepared)) {
-        throw ended;
-      }
-      return commit(calls, again, signer);
+      return commit(calls, client.withBackOff(() -> simulate(calls)), signer);
     }
   }
 
   private SubmissionReport commit(UnsignedXt calls, PreparedXt prepared, XtSigner signer) {
     return client.submitAndWait(
-        signer.sign(calls, prepared), StatusName.INCLUDED, SuperblockClient.NO_TIMEOUT);
+        signer.signUnique(calls, prepared), StatusName.INCLUDED, SuperblockClient.NO_TIMEOUT);
   }
 
   private PreparedXt keepingQuote(Function<UnsignedXt, PreparedXt> request, UnsignedXt calls) {
@@ -98,10 +92,5 @@ public final class ReusableQuote {
       quote.set(prepared.quote());
     }
     return prepared;
-  }
-
-  /** Returns the nonce of the call that uses the mailbox. */
-  private static long lastNonceOf(PreparedXt prepared) {
-    return requireNonNull(prepared.legs()).getFirst().transactions().getLast().nonce();
   }
 }

@@ -33,7 +33,7 @@ final class Submission<T> {
   /**
    * Prepares the submission.
    *
-   * @param overloadLimit how long to retry while every request was rejected because of load
+   * @param overloadLimit how long to retry while every request was rejected for a passing cause
    */
   Submission(Request<T> request, Retries retries, Duration overloadLimit) {
     this.request = request;
@@ -67,7 +67,7 @@ final class Submission<T> {
 
   private boolean mayOutwait(ApiException failure) {
     return failure instanceof ApiException.Refused refusal
-        && refusal.isForLoad()
+        && (refusal.isForLoad() || refusal.isProxysLimit() || refusal.is("rollup-unavailable"))
         && retries.elapsed().plus(refusal.retryAfter()).compareTo(overloadLimit) < 0;
   }
 

@@ -5,15 +5,19 @@ import static java.util.Objects.requireNonNull;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.network.NetworkReport;
-import network.superblock.api.order.OnchainOrderReport;
 import network.superblock.api.order.SignedOrder;
+import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.SubmissionReport;
 import network.superblock.api.xt.UnsignedXt;
@@ -68,6 +72,10 @@ public final class SuperblockClient {
   private final RetryClock clock;
   private final Supplier<HttpServiceProxyFactory> proxies;
   private final Map<Class<?>, Object> apis = new ConcurrentHashMap<>();
+
+  /** The xTs and orders that a server may have, although a call has ended without their outcome. */
+  private final Set<Object> unanswered =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   /**
    * Creates a client without an API key. It connects on its first call.
@@ -230,7 +238,8 @@ public final class SuperblockClient {
    * Has the queue fill in nonces, gas and fees for unsigned calls, then signs and submits them as
    * an xT, as {@link #submit(XtRequest)} does. Does not wait for it to commit or abort.
    *
-   * @throws XtException as {@link XtSigner#sign} does
+   * @throws XtException.Shortfall if a wrapper would go home for only a share of its amount
+   * @throws XtException as {@link XtSigner#signUnique} does
    */
   public XtId send(UnsignedXt calls, XtSigner signer) {
     return submit(sign(calls, signer));
@@ -254,8 +263,8 @@ public final class SuperblockClient {
   public XtId submit(XtRequest xt, Duration timeout) {
     var body = XtSubmission.of(xt);
     Submission.Request<XtId> request = _ -> requireNonNull(xts().submit(body).getBody()).xtId();
-    return new Submission<>(request, new Retries(timeout, clock), this.timeout)
-        .post(xt.id(), /* wasPosted= */ false);
+    var submission = new Submission<>(request, new Retries(timeout, clock), this.timeout);
+    return resumable(xt, wasPosted -> submission.post(xt.id(), wasPosted));
   }
 
   /**
@@ -276,26 +285,38 @@ public final class SuperblockClient {
   }
 
   /**
-   * Submits a signed xT and waits for {@code goal}, reporting each event since its last submission.
+   * Submits a signed xT and waits for {@code goal}, reporting each of its events.
    *
    * @param onEvent runs once for each event and in their order, at first up to 10 s late
    */
   public SubmissionReport submitAndWait(
       XtRequest xt, StatusName goal, Duration timeout, Consumer<EventReport> onEvent) {
+    return resumable(xt, wasPosted -> postAndWait(xt, wasPosted, goal, timeout, onEvent));
+  }
+
+  private SubmissionReport postAndWait(
+      XtRequest xt,
+      boolean wasPosted,
+      StatusName goal,
+      Duration timeout,
+      Consumer<EventReport> onEvent) {
     var body = XtSubmission.of(xt);
     var retries = new Retries(timeout, clock);
     // Do not wait again after a lost response, because a proxy may have cut the wait short.
     Submission.Request<SubmissionReport> request =
         isInDoubt -> xts().submit(body, !isInDoubt && outlastsWait(retries) ? goal : null);
-    var report =
-        new Submission<>(request, retries, this.timeout).post(xt.id(), /* wasPosted= */ false);
+    var report = new Submission<>(request, retries, this.timeout).post(xt.id(), wasPosted);
     var timeline = report.timeline();
     if (timeline != null && report.status().hasReached(goal)) {
       timeline.forEach(onEvent);
       return report;
     }
-    var followed = waitFor(report.xtId(), goal, retries.remaining(), onEvent);
-    return new SubmissionReport(followed.xtId(), followed.status(), followed.timeline());
+    try {
+      var followed = waitFor(report.xtId(), goal, retries.remaining(), onEvent);
+      return new SubmissionReport(followed.xtId(), followed.status(), followed.timeline());
+    } catch (ApiException.Refused refusal) {
+      throw stillOpen(report.xtId(), retries, refusal);
+    }
   }
 
   /**
@@ -305,6 +326,8 @@ public final class SuperblockClient {
    *
    * @throws XtException.NoReceiver if the order's receiver is a smart wallet that the receiving
    *     rollup lacks. No key belongs to that address, so tokens there may be lost for good.
+   * @throws ApiException.OrderRefused if the relayer refuses an order that can still run
+   * @throws XtException.NonceUsed if the order, or another with its nonce, has run
    */
   public XtId relay(SignedOrder signed) {
     return relay(signed, NO_TIMEOUT);
@@ -317,16 +340,19 @@ public final class SuperblockClient {
    */
   public XtId relay(SignedOrder signed, Duration timeout) {
     requireReceiver(signed.chainId(), signed.order());
-    return submissionOf(signed, new Retries(timeout, clock)).post(null, /* wasPosted= */ false);
+    var retries = new Retries(timeout, clock);
+    return resumable(signed, wasPosted -> post(signed, null, wasPosted, retries));
   }
 
   /**
    * Waits until an order that was given to {@link #relay} is {@code INCLUDED}, or until the relayer
-   * refuses it. It follows the order from each failed xT to the next, and trusts the relayer to
-   * name them.
+   * refuses it. It follows the order from each failed xT to the next, and checks that the last
+   * one's logs hold the order.
    *
    * @return the report of the xT in which the order has run
-   * @throws ApiException.Refused if the relayer has given the order up
+   * @throws ApiException.OrderRefused if the relayer has given up an order that can still run
+   * @throws ApiException.Refused if it has given up an order that has expired
+   * @throws XtException.NonceUsed if the order, or another with its nonce, has run in another xT
    * @throws XtException.Broken if a rollup has lost its leg
    */
   public XtReport waitForOrder(SignedOrder signed) {
@@ -340,14 +366,18 @@ public final class SuperblockClient {
    */
   public XtReport waitForOrder(SignedOrder signed, StatusName goal, Duration timeout) {
     var retries = new Retries(timeout, clock);
-    var submission = submissionOf(signed, retries);
-    for (var xt = submission.post(null, true); ; xt = submission.post(xt, true)) {
+    for (var xt = post(signed, null, true, retries); ; xt = post(signed, xt, true, retries)) {
       try {
-        return waitFor(xt, goal, retries.remaining());
+        var report = waitFor(xt, goal, retries.remaining());
+        if (!OrderState.hasRunIn(rollup(signed.chainId()), signed, report)) {
+          throw new ApiException.BadResponse(
+              "the relayer named xT %s, which does not hold your order".formatted(xt));
+        }
+        return report;
       } catch (XtException.Ended | ApiException.Refused e) {
         // The relayer goes on with an order whose xT has failed, or has not reached the queue yet.
         if (e instanceof ApiException.Refused refusal && !refusal.is("not-found")) {
-          throw refusal;
+          throw stillOpen(xt, retries, refusal);
         }
       }
       if (!retries.pause(Duration.ZERO)) {
@@ -358,14 +388,36 @@ public final class SuperblockClient {
 
   /**
    * Builds the calls with which a user opens an on-chain order. Take its fees from the relayer's
-   * {@link RelayerApi#quote quote}, and give it a deadline that is several minutes away.
+   * {@link RelayerApi#quote quote}, and give it a deadline that is several minutes away. This
+   * quotes the order again with its minimum, because an order that fails locks its input.
    *
    * @param contracts a version with on-chain orders, such as {@link AppContracts#newest}
    * @throws XtException.NoReceiver as {@link #relay(SignedOrder)} does
-   * @throws IllegalArgumentException if the rollup has no such contract to take the order's input
+   * @throws ApiException.Refused with {@code would-fail} if the order would fail or miss its
+   *     minimum
+   * @throws IllegalArgumentException if the rollup has no such contract to take the order's input,
+   *     or as {@link OpenOrder#of} does
    */
   public OpenOrder buildOpenOrder(
       AppContracts contracts, ChainId chain, Address user, OnchainOrder order) {
+    return build(contracts, chain, user, order, /* isLimitOrder= */ false);
+  }
+
+  /**
+   * Builds the calls as {@link #buildOpenOrder} does, but accepts a minimum that the order would
+   * miss now. Its input then waits in escrow, at most until the deadline.
+   */
+  public OpenOrder buildLimitOrder(
+      AppContracts contracts, ChainId chain, Address user, OnchainOrder order) {
+    return build(contracts, chain, user, order, /* isLimitOrder= */ true);
+  }
+
+  private OpenOrder build(
+      AppContracts contracts,
+      ChainId chain,
+      Address user,
+      OnchainOrder order,
+      boolean isLimitOrder) {
     var node = rollup(chain);
     if (!contracts.hasOnchainOrders() || node.codeAt(contracts.orders()).isEmpty()) {
       throw new IllegalArgumentException(
@@ -376,33 +428,57 @@ public final class SuperblockClient {
         order.token().equals(Address.ZERO)
             ? BigInteger.ZERO
             : node.read(order.token(), TokenContract.allowance(user, contracts.orders()));
-    return OpenOrder.of(contracts, chain, user, order, allowance);
+    var open = OpenOrder.of(contracts, chain, user, order, allowance);
+    var terms = order.order();
+    if (terms.receiveAtLeast().signum() == 0) {
+      WayHome.requireFullPayout(this, chain, terms.app(), terms.data());
+    }
+    var minimum =
+        new UnsignedOrder.Minimum(
+            terms.receiveChainId(), terms.receiveToken(), terms.receiver(), terms.receiveAtLeast());
+    var request =
+        new UnsignedOrder(
+            chain,
+            user,
+            order.token(),
+            terms.paysFromProceeds() ? order.amount() : order.amount().subtract(terms.fee()),
+            terms.app(),
+            terms.data(),
+            null,
+            terms.paysFromProceeds() ? terms.receiveToken() : null,
+            contracts.orders(),
+            true,
+            isLimitOrder || minimum.atLeast().signum() == 0 ? null : minimum);
+    var _ = withBackOff(() -> relayer().quote(request));
+    return open;
   }
 
   /**
-   * Waits until an on-chain order is filled, and its xT has the status {@code goal} or a later one.
-   * It trusts the relayer's report.
+   * Waits until the rollup shows an on-chain order as filled, and its xT has the status {@code
+   * goal} or a later one. It needs no relayer.
    *
-   * @return the order's report, which names no xT if somebody else has filled the order
+   * @return the report of the xT that has filled the order
    * @throws XtException.Refunded with the reason, if the order has missed its deadline
    * @throws XtException.Broken if a rollup has lost its leg
    * @throws XtException.TimedOut if the time runs out first
    */
-  public OnchainOrderReport waitForOpenOrder(Hash32 orderId, StatusName goal, Duration timeout) {
-    return new OpenOrderFollower(this, new Retries(timeout, clock)).until(orderId, goal);
+  public XtReport waitForOpenOrder(
+      AppContracts contracts, ChainId chain, Hash32 orderId, StatusName goal, Duration timeout) {
+    return new OpenOrderFollower(this, chain, new Retries(timeout, clock))
+        .until(contracts.orders(), orderId, goal);
   }
 
   /**
-   * Waits for the on-chain order that a transaction opens, as {@link #waitForOpenOrder(Hash32,
-   * StatusName, Duration)} does.
+   * Waits for the on-chain order that a transaction opens, as {@link
+   * #waitForOpenOrder(AppContracts, ChainId, Hash32, StatusName, Duration)} does.
    *
    * @throws IllegalArgumentException if the transaction has reverted, or has not opened exactly one
    *     order
    */
-  public OnchainOrderReport waitForOpenOrder(
+  public XtReport waitForOpenOrder(
       Address mailbox, ChainId chain, Hash32 transaction, StatusName goal, Duration timeout) {
-    var follower = new OpenOrderFollower(this, new Retries(timeout, clock));
-    return follower.until(follower.idOpenedBy(mailbox, chain, transaction), goal);
+    return new OpenOrderFollower(this, chain, new Retries(timeout, clock))
+        .untilOpenedBy(mailbox, transaction, goal);
   }
 
   /**
@@ -428,7 +504,7 @@ public final class SuperblockClient {
   }
 
   /**
-   * Waits until an xT reaches {@code goal}, reporting each event since its last submission.
+   * Waits until an xT reaches {@code goal}, reporting each of its events.
    *
    * @param onEvent runs on another thread, once for each event and in their order; it may block
    */
@@ -451,8 +527,8 @@ public final class SuperblockClient {
   }
 
   /**
-   * Streams an xT's events since its last submission, without blocking. The stream reconnects by
-   * itself. It never completes, because a settlement rollback can change even a final xT.
+   * Streams an xT's events, without blocking. The stream reconnects by itself. It never completes,
+   * because a settlement rollback can change even a final xT.
    */
   public Flux<EventReport> events(XtId xt) {
     return Flux.defer(() -> follower(xt).events());
@@ -476,7 +552,8 @@ public final class SuperblockClient {
   }
 
   private XtRequest sign(UnsignedXt calls, XtSigner signer) {
-    return signer.sign(calls, withBackOff(() -> xts().prepare(calls)));
+    WayHome.requireFullPayout(this, calls);
+    return signer.signUnique(calls, withBackOff(() -> xts().prepare(calls)));
   }
 
   /** Returns whether a request may take as long as the queue lets a submission wait. */
@@ -485,9 +562,34 @@ public final class SuperblockClient {
         .allMatch(limit -> limit.compareTo(ApiLimits.SUBMISSION_WAIT) > 0);
   }
 
-  private Submission<XtId> submissionOf(SignedOrder signed, Retries retries) {
-    return new Submission<>(
-        _ -> requireNonNull(relayer().relay(signed).getBody()).xtId(), retries, timeout);
+  /** Posts an order. If the relayer refuses it, this finds out whether it can still run. */
+  private XtId post(SignedOrder signed, @Nullable XtId lastXt, boolean wasPosted, Retries retries) {
+    Submission.Request<XtId> request =
+        _ -> requireNonNull(relayer().relay(signed).getBody()).xtId();
+    try {
+      return new Submission<>(request, retries, timeout).post(lastXt, wasPosted);
+    } catch (ApiException.Refused refusal) {
+      throw OrderState.afterRefusal(rollup(signed.chainId()), signed, refusal);
+    }
+  }
+
+  /**
+   * Runs a call that sends an xT or an order, and tells it whether an earlier call has left that
+   * without an outcome. A passing refusal is then no outcome either.
+   */
+  private <T> T resumable(Object signed, Function<Boolean, T> call) {
+    try {
+      return call.apply(unanswered.contains(signed));
+    } catch (XtException.TimedOut open) {
+      unanswered.add(signed);
+      throw open;
+    }
+  }
+
+  /** Turns a refused request about an accepted xT into an exception that does not blame the xT. */
+  private static XtException stillOpen(XtId xt, Retries retries, ApiException.Refused refusal) {
+    return new XtException.TimedOut(
+        xt, retries.elapsed(), "it may still commit. " + refusal.getMessage());
   }
 
   private XtFollower follower(XtId xt) {

@@ -2,11 +2,11 @@ package network.superblock.client;
 
 import java.time.Duration;
 import java.util.Optional;
-import network.superblock.api.order.OnchainOrderReport;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtReport;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
@@ -73,19 +73,37 @@ public abstract sealed class XtException extends RuntimeException {
     }
   }
 
+  /** A wrapper would go home for only a share of its amount. Nothing was signed. */
+  public static final class Shortfall extends XtException {
+
+    Shortfall(String revert) {
+      super(
+          "the bridge holds less than it has locked, and would pay only that share: %s. To accept it, use an order with a minimum"
+              .formatted(revert));
+    }
+  }
+
   /** An on-chain order was not filled by its deadline, and its input has been refunded. */
   public static final class Refunded extends XtException {
-    private final transient OnchainOrderReport report;
+    private final transient Hash32 orderId;
 
-    Refunded(OnchainOrderReport report) {
+    Refunded(Hash32 orderId, @Nullable String relayersReason) {
       super(
           "order %s was refunded.%s"
-              .formatted(report.orderId(), report.reason() == null ? "" : " " + report.reason()));
-      this.report = report;
+              .formatted(orderId, relayersReason == null ? "" : " " + relayersReason));
+      this.orderId = orderId;
     }
 
-    public OnchainOrderReport report() {
-      return report;
+    public Hash32 orderId() {
+      return orderId;
+    }
+  }
+
+  /** An order cannot run, because its nonce is used. The payment may have been made. */
+  public static final class NonceUsed extends XtException {
+
+    NonceUsed() {
+      super("this order, or another with its nonce, has run or was cancelled. Check your balances");
     }
   }
 
@@ -123,8 +141,9 @@ public abstract sealed class XtException extends RuntimeException {
   }
 
   /**
-   * The caller's timeout ended a submission or a wait. The xT or the order may still commit, so do
-   * not sign another. Repeat the call with the same arguments to resume it.
+   * A submission or a wait has ended before its outcome was known, usually by the caller's timeout.
+   * The xT or the order may still commit, so do not sign another. Repeat the call with the same
+   * arguments to resume it.
    */
   public static final class TimedOut extends XtException {
     private final transient @Nullable XtId xt;

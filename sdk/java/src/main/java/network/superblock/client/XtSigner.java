@@ -3,11 +3,13 @@ package network.superblock.client;
 import static java.util.Objects.requireNonNullElse;
 
 import java.math.BigInteger;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
 import network.superblock.api.xt.PreparedXt.PreparedTransaction;
@@ -51,6 +53,11 @@ public final class XtSigner {
    * fee. It is enough for 250 cross-rollup calls.
    */
   private static final int MAX_SERVE_BYTES = 8 << 10;
+
+  /** The bound of the random wei that a unique xT's fee caps gain, as in the TypeScript SDK. */
+  private static final int FEE_CAP_SPREAD = 1 << 20;
+
+  private static final SecureRandom RANDOM = new SecureRandom();
 
   /** Contract addresses, equal on all rollups. Cached, since deriving them hashes bytecode. */
   private record Contracts(Address mailbox, Address router, List<Address> orders) {}
@@ -110,7 +117,8 @@ public final class XtSigner {
   }
 
   /**
-   * Validates the network's response against the calls, and signs the whole xT.
+   * Validates the network's response against the calls, and signs the whole xT as it was prepared.
+   * Equal calls that were prepared at once yield one xT, so pay with {@link #signUnique}.
    *
    * @param prepared the response of {@link XtApi#prepare} to {@code calls}
    * @throws XtException.WouldFail if the calls would not commit
@@ -118,13 +126,27 @@ public final class XtSigner {
    * @throws IllegalArgumentException if this signer lacks the key of a sender
    */
   public XtRequest sign(UnsignedXt calls, PreparedXt prepared) {
+    return signRaised(calls, prepared, () -> 0);
+  }
+
+  /**
+   * Signs as {@link #sign} does, but raises each fee cap by less than 0.0011 gwei at random. Each
+   * result is therefore another xT, and of two with the same nonce the queue refuses one.
+   */
+  public XtRequest signUnique(UnsignedXt calls, PreparedXt prepared) {
+    return signRaised(calls, prepared, () -> RANDOM.nextInt(FEE_CAP_SPREAD));
+  }
+
+  private XtRequest signRaised(UnsignedXt calls, PreparedXt prepared, LongSupplier raise) {
     if (!prepared.wouldCommit()) {
       throw new XtException.WouldFail(present(prepared.reason(), "reason"));
     }
     var responses = present(prepared.legs(), "legs");
     var binding = present(prepared.binding(), "binding");
     var legs = withAddedLegs(calls, responses);
-    var xt = builder(binding.networkId(), requireNonNullElse(calls.deadline(), binding.deadline()));
+    long deadline = requireNonNullElse(calls.deadline(), binding.deadline());
+    var asPrepared = builder(binding.networkId(), deadline);
+    var xt = builder(binding.networkId(), deadline);
     var fee = BigInteger.ZERO;
     var unsafeAlone = new ArrayList<>(present(prepared.unsafeAlone(), "unsafeAlone"));
     for (var i = 0; i < legs.size(); i++) {
@@ -137,7 +159,8 @@ public final class XtSigner {
       for (var j = 0; j < transactions.size(); j++) {
         var call = leg.calls().get(j);
         checkMailbox(transactions.get(j));
-        var body = body(call, transactions.get(j));
+        asPrepared.add(leg.chainId(), keyOf(call.from()), body(call, transactions.get(j), 0));
+        var body = body(call, transactions.get(j), raise.getAsLong());
         xt.add(leg.chainId(), keyOf(call.from()), body);
         fee = fee.add(body.feeCap().times(body.gasLimit()).amount());
         if (body.data().isEmpty()) {
@@ -145,7 +168,7 @@ public final class XtSigner {
         }
       }
     }
-    checkBinding(xt.binding(), binding.hash());
+    checkBinding(asPrepared.binding(), binding.hash());
     if (fee.compareTo(maxFee.amount()) > 0) {
       throw new NotSigned(
           Objection.FEE_TOO_HIGH,
@@ -230,12 +253,12 @@ public final class XtSigner {
   }
 
   /** Builds a call's transaction. The caller's nonce and gas override the network's. */
-  private static Transaction body(UnsignedCall call, PreparedTransaction response) {
+  private static Transaction body(UnsignedCall call, PreparedTransaction response, long raise) {
     return new Transaction(
             Transaction.Type.DYNAMIC_FEE,
             notNegative(requireNonNullElse(call.nonce(), response.nonce()), "nonce"),
             notNegative(requireNonNullElse(call.gas(), present(response.gas(), "gas")), "gas"),
-            Wei.of(notNegative(response.maxFeePerGas(), "maxFeePerGas")),
+            Wei.of(notNegative(response.maxFeePerGas(), "maxFeePerGas")).plus(Wei.of(raise)),
             Wei.of(notNegative(response.maxPriorityFeePerGas(), "maxPriorityFeePerGas")),
             Optional.ofNullable(call.to()),
             call.wei(),

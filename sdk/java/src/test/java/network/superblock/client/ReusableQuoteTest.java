@@ -66,7 +66,9 @@ class ReusableQuoteTest {
   private final Queue<StatusName> endings = new ConcurrentLinkedQueue<>();
   private volatile StatusName ending = INCLUDED;
   private volatile long nonceAfterAbort;
+  private final List<String> submitted = new CopyOnWriteArrayList<>();
   private final HttpServer server;
+  private final SuperblockClient client;
   private final ReusableQuote quote;
 
   ReusableQuoteTest() throws IOException {
@@ -74,7 +76,8 @@ class ReusableQuoteTest {
     server = HttpServer.create(address, 0, "/", this::serve);
     server.start();
     var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-    quote = new ReusableQuote(new SuperblockClient(url));
+    client = new SuperblockClient(url);
+    quote = new ReusableQuote(client);
   }
 
   @AfterEach
@@ -96,6 +99,7 @@ class ReusableQuoteTest {
   void anXtFromAQuoteThatFailsIsQuotedAndSentOnceMore(StatusName failure) {
     quote.simulate(CALLS);
     endings.add(failure);
+    nonceAfterAbort = 1;
 
     assertThat(quote.sendAndWait(CALLS, SIGNER).status()).isEqualTo(INCLUDED);
 
@@ -103,17 +107,26 @@ class ReusableQuoteTest {
   }
 
   @Test
-  void nothingIsSignedAgainIfItWasSimulatedOrCancelledOrIfBothXtsCouldRun() {
-    endings.addAll(List.of(ABORTED, CANCELLED, ABORTED));
-    nonceAfterAbort = 1;
+  void nothingIsSignedAgainIfItWasSimulatedOrCancelled() {
+    endings.addAll(List.of(ABORTED, CANCELLED));
 
-    for (var i = 0; i < 3; i++) {
+    for (var i = 0; i < 2; i++) {
       assertThatExceptionOfType(XtException.Ended.class)
           .isThrownBy(() -> quote.sendAndWait(CALLS, SIGNER));
     }
 
-    assertThat(steps)
-        .containsExactly("simulate", "submit", "reuse", "submit", "reuse", "submit", "requote");
+    assertThat(steps).containsExactly("simulate", "submit", "reuse", "submit");
+  }
+
+  @Test
+  void equalCallsThatArePreparedAlikeBecomeDifferentXts() {
+    for (var i = 0; i < 2; i++) {
+      quote.sendAndWait(CALLS, SIGNER);
+      client.sendAndWait(CALLS, SIGNER);
+      client.send(CALLS, SIGNER);
+    }
+
+    assertThat(submitted).hasSize(6).doesNotHaveDuplicates();
   }
 
   private void serve(HttpExchange exchange) throws IOException {
@@ -129,6 +142,7 @@ class ReusableQuoteTest {
       } else {
         if (path.endsWith("/xts")) {
           steps.add("submit");
+          submitted.add(new String(body, UTF_8));
           ending = endings.isEmpty() ? INCLUDED : requireNonNull(endings.poll());
         }
         response = path.endsWith("/events") ? "id:1\ndata:" + event() + "\n\n" : report();

@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -39,11 +40,14 @@ import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.contracts.AppContracts;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.OrdersContract;
+import network.superblock.contracts.OrdersContract.Escrow.Status;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
@@ -62,17 +66,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class SuperblockClientTest {
 
-  private static final XtId XT = new XtId(Hash32.ZERO);
+  static final XtId XT = new XtId(Hash32.ZERO);
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final String JSON = "application/json";
   private static final String EVENTS = "text/event-stream";
   private static final HttpHandler LOST = HttpExchange::close;
-  private static final XtRequest SIGNED =
+  static final XtRequest SIGNED =
       new XtRequest(
           Stream.of(1, 2)
               .map(id -> new TransactionRequest(new ChainId(id), List.of(Bytes.fromHex("0x01"))))
               .toList());
-  private static final SignedOrder ORDER =
+  static final SignedOrder ORDER =
       ApiJson.MAPPER.readValue(
           """
           {"chainId": 1, "user": "%1$s", "spender": "%1$s", "signature": "0x01",
@@ -82,6 +86,8 @@ class SuperblockClientTest {
           """
               .formatted("0x" + "35".repeat(20)),
           SignedOrder.class);
+
+  private static final AppContracts CONTRACTS = AppContracts.newest(ORDER.user());
 
   private final Queue<HttpHandler> responses = new ConcurrentLinkedQueue<>();
   private final Queue<HttpHandler> streams = new ConcurrentLinkedQueue<>();
@@ -94,7 +100,7 @@ class SuperblockClientTest {
   private final SuperblockClient client;
 
   /** A clock that moves only by pauses, which end at once. */
-  private static final class InstantPauses implements RetryClock {
+  static final class InstantPauses implements RetryClock {
     private final AtomicLong nanos = new AtomicLong();
 
     @Override
@@ -430,22 +436,6 @@ class SuperblockClientTest {
   }
 
   @Test
-  void aSubmissionRepeatsItsBytesAfterALostResponse() {
-    responses.addAll(List.of(LOST, problem(404, "not-found", "No route"), accepted(SIGNED.id())));
-
-    assertThat(client.submit(SIGNED)).isEqualTo(SIGNED.id());
-    assertThat(bodies).hasSize(3).containsOnly(bodies.getFirst());
-  }
-
-  @Test
-  void anOrderRepeatsItsBytesAfterALostResponse() {
-    responses.addAll(List.of(LOST, accepted(XT)));
-
-    assertThat(client.relay(ORDER)).isEqualTo(XT);
-    assertThat(bodies).hasSize(2).containsOnly(bodies.getFirst());
-  }
-
-  @Test
   void anUnreadableResponseCannotControlATerminalThroughItsCause() {
     responses.add(whole(200, JSON, "{'paused': true, 'traffic': 'a\\u001b[2J'}"));
 
@@ -496,11 +486,24 @@ class SuperblockClientTest {
   void anOrderIsFollowedToItsNextXtUntilThatIsIncluded() {
     responses.addAll(List.of(accepted(XT), report(StatusName.EXPIRED)));
     streams.add(begun(200, EVENTS, event(1, StatusName.EXPIRED)));
-    responses.addAll(List.of(accepted(SIGNED.id()), report(INCLUDED)));
+    responses.addAll(List.of(accepted(SIGNED.id()), withOrder(ORDER.spender(), BigInteger.ONE)));
     streams.add(begun(200, EVENTS, event(1, COMMITTED) + event(2, INCLUDED)));
 
     assertThat(client.waitForOrder(ORDER).status()).isEqualTo(INCLUDED);
     assertThat(requests.getLast()).contains(SIGNED.id().toString());
+  }
+
+  @Test
+  void anotherOrdersXtOrAnotherContractsEventIsNoSuccess() {
+    for (var other :
+        List.of(
+            withOrder(ORDER.spender(), BigInteger.TWO), withOrder(Address.ZERO, BigInteger.ONE))) {
+      responses.addAll(List.of(accepted(XT), other));
+      streams.add(begun(200, EVENTS, event(1, INCLUDED)));
+
+      assertThatThrownBy(() -> client.waitForOrder(ORDER))
+          .hasMessageContaining("does not hold your order");
+    }
   }
 
   @Test
@@ -611,53 +614,170 @@ class SuperblockClientTest {
                 log.formatted(mailbox, OrdersContract.Open.TOPIC, XT),
                 log.formatted(OrdersContract.address(mailbox), OrdersContract.Open.TOPIC, id));
     responses.addAll(List.of(rpcResult("null"), rpcResult(receipt)));
-    responses.addAll(List.of(problem(404, "not-found", "Not yet"), overloaded("0")));
-    responses.addAll(List.of(order("OPEN"), order("FILLED"), report(COMMITTED)));
+    responses.addAll(List.of(overloaded("0"), escrow(Status.OPEN), overloaded("0")));
+    responses.addAll(List.of(escrow(Status.FILLED), word("0"), rpcResult("'0x1'")));
+    responses.addAll(List.of(logsOf(id), page(), report(COMMITTED)));
     streams.add(begun(200, EVENTS, event(1, COMMITTED)));
 
     var report = client.waitForOpenOrder(mailbox, ORDER.chainId(), Hash32.ZERO, COMMITTED, LONG);
 
     assertThat(report.xtId()).isEqualTo(XT);
-    assertThat(requests).filteredOn(it -> it.startsWith("/api/v1/orders/" + id)).hasSize(4);
+    assertThat(requests).anyMatch(it -> it.startsWith("/api/v1/xts?hash=" + id));
     assertThat(responses).isEmpty();
   }
 
   @Test
-  void aWaitForAnOpenOrderThatIsRefundedOrStillOpenGivesTheReason() {
-    responses.addAll(List.of(order("REFUNDED"), order("OPEN")));
+  void aSignedOrderWithAnOpenOrdersIdAsItsNonceDoesNotPassForIt() {
+    var twin = Hash32.fromHex("66".repeat(32));
+    var fill = Hash32.fromHex("77".repeat(32));
+    var call = "{'to': '" + CONTRACTS.orders() + "', 'input': '0x%s'}";
+    var filling = OrdersContract.fill(ORDER.user(), onchain(Address.ZERO, BigInteger.ZERO));
+    responses.addAll(List.of(escrow(Status.FILLED), word("f"), rpcResult("'0x1'")));
+    responses.addAll(List.of(logsOf(twin, fill), rpcResult(call.formatted("12345678"))));
+    responses.addAll(
+        List.of(rpcResult(call.formatted(filling.toHex())), page(), report(COMMITTED)));
+    streams.add(begun(200, EVENTS, event(1, COMMITTED)));
 
-    assertThatThrownBy(() -> client.waitForOpenOrder(Hash32.ZERO, COMMITTED, LONG))
-        .isInstanceOf(XtException.Refunded.class)
-        .hasMessageContaining("Too little");
-    assertThatThrownBy(() -> client.waitForOpenOrder(Hash32.ZERO, COMMITTED, Duration.ZERO))
-        .isInstanceOf(XtException.TimedOut.class)
-        .hasMessageContaining("Too little");
+    waitForOpenOrder(LONG);
+
+    assertThat(requests).anyMatch(it -> it.startsWith("/api/v1/xts?hash=" + fill));
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 2", "9, 3", "10, 1"})
-  void anOrderIsOpenedWithOnlyTheApprovalsThatItNeeds(long allowance, int calls) {
-    var user = ORDER.user();
-    var contracts = AppContracts.newest(user);
-    var ten = BigInteger.TEN;
-    var order = new OrdersContract.OnchainOrder(user, ten, ten, 1, ten, ORDER.order());
-    responses.addAll(List.of(rpcResult("'0x00'"), rpcResult("'0x%064x'".formatted(allowance))));
+  @ValueSource(strings = {"OPEN", "REFUNDED", "FILLED"})
+  void anOpenEscrowKeepsAWaitGoingWhateverTheRelayerSays(String claim) {
+    responses.addAll(List.of(escrow(Status.OPEN), order(claim), report(INCLUDED)));
 
-    var open = client.buildOpenOrder(contracts, ORDER.chainId(), user, order);
+    assertThatThrownBy(() -> waitForOpenOrder(Duration.ZERO))
+        .isInstanceOf(XtException.TimedOut.class)
+        .hasMessageContaining("it is open. Too little");
+  }
+
+  @Test
+  void aRefundedEscrowEndsAWaitWithTheRelayersReasonOrWithout() {
+    responses.addAll(List.of(escrow(Status.REFUNDED), order("FILLED")));
+    responses.addAll(List.of(escrow(Status.REFUNDED), overloaded("0")));
+
+    assertThatThrownBy(() -> waitForOpenOrder(LONG))
+        .isInstanceOf(XtException.Refunded.class)
+        .hasMessageContaining("Too little");
+    assertThatThrownBy(() -> waitForOpenOrder(LONG)).isInstanceOf(XtException.Refunded.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 2", "9, 3", "10, 3"})
+  void anOrderBringsItsOwnApprovalWhateverTheAllowanceIsToday(long allowance, int calls) {
+    var user = ORDER.user();
+    var order = onchain(user, BigInteger.ZERO);
+    responses.addAll(List.of(rpcResult("'0x00'"), rpcResult("'0x%064x'".formatted(allowance))));
+    responses.add(quote());
+
+    var open = client.buildOpenOrder(CONTRACTS, ORDER.chainId(), user, order);
 
     assertThat(open.calls()).hasSize(calls).allMatch(it -> it.value() == null);
     assertThat(open.calls().getLast().input()).isEqualTo(OrdersContract.open(order));
   }
 
   @Test
+  void aWrapperDoesNotGoHomeDuringAShortfall() {
+    var user = ORDER.user();
+    var home = BridgeContract.send(new ChainId(2), user, BigInteger.TEN, user);
+    var calls = UnsignedXt.of(ORDER.chainId(), UnsignedCall.of(user, CONTRACTS.bridge(), home));
+    var signer = new XtSigner(user, List.of(), InstantSource.system());
+    var origin = "'0x%064x%064x'".formatted(2, 7);
+    var selector = OrderState.hashOf("TokenShortfall(address,uint256,uint256)").bytes().slice(0, 4);
+    var shortfall = "%s%064x%064x%064x".formatted(selector.toHex(), 7, 8, 10);
+    responses.addAll(List.of(rpcResult(origin), rpcRevert(shortfall)));
+    responses.addAll(List.of(rpcResult(origin), rpcRevert(""), problem(422, "prepared", "No")));
+
+    assertThatThrownBy(() -> client.send(calls, signer)).isInstanceOf(XtException.Shortfall.class);
+    assertThatExceptionOfType(ApiException.Refused.class)
+        .isThrownBy(() -> client.send(calls, signer))
+        .matches(refusal -> refusal.is("prepared"));
+  }
+
+  @Test
+  void aRefundCostsNoMoreThanTheOrdersFee() {
+    var order = onchain(Address.ZERO, BigInteger.valueOf(3));
+    responses.add(rpcResult("'0x00'"));
+
+    assertThatThrownBy(() -> client.buildOpenOrder(CONTRACTS, ORDER.chainId(), ORDER.user(), order))
+        .hasMessage("refundFee is 3, and this order's fee allows at most 2");
+  }
+
+  @Test
+  void anOrderWhoseMinimumIsOutOfReachIsBuiltOnlyAsALimitOrder() {
+    var order = onchain(Address.ZERO, BigInteger.TWO);
+    responses.addAll(List.of(rpcResult("'0x00'"), problem(422, "would-fail", "Too little")));
+    responses.addAll(List.of(rpcResult("'0x00'"), quote()));
+
+    assertThatThrownBy(() -> client.buildOpenOrder(CONTRACTS, ORDER.chainId(), ORDER.user(), order))
+        .hasMessageContaining("Too little");
+    assertThat(bodies.getLast()).contains("\"amount\":8,", "\"atLeast\":10}");
+    client.buildLimitOrder(CONTRACTS, ORDER.chainId(), ORDER.user(), order);
+    assertThat(bodies.getLast()).contains("\"onchain\":true").doesNotContain("receive");
+  }
+
+  @Test
   void etherIsNeverSentToAnOrdersContractThatIsMissing() {
     var ten = BigInteger.TEN;
     var order = new OrdersContract.OnchainOrder(Address.ZERO, ten, ten, 1, ten, ORDER.order());
-    var contracts = AppContracts.newest(ORDER.user());
     responses.add(rpcResult("'0x'"));
 
-    assertThatThrownBy(() -> client.buildOpenOrder(contracts, ORDER.chainId(), ORDER.user(), order))
+    assertThatThrownBy(() -> client.buildOpenOrder(CONTRACTS, ORDER.chainId(), ORDER.user(), order))
         .hasMessageContaining("rollup 1 has no on-chain orders");
+  }
+
+  private void waitForOpenOrder(Duration timeout) {
+    client.waitForOpenOrder(CONTRACTS, ORDER.chainId(), Hash32.ZERO, COMMITTED, timeout);
+  }
+
+  /** Returns an order with an input of 10, a fee of 2 and a minimum of 10. */
+  private static OrdersContract.OnchainOrder onchain(Address token, BigInteger refundFee) {
+    var it = ORDER.user();
+    var ten = BigInteger.TEN;
+    var terms =
+        new OrdersContract.Order(it, Bytes.EMPTY, it, ORDER.chainId(), it, ten, it, BigInteger.TWO);
+    return new OrdersContract.OnchainOrder(token, ten, ten, 1, refundFee, terms);
+  }
+
+  private static HttpHandler quote() {
+    return whole(200, JSON, "{'fee': '2', 'leastFee': '2', 'returnData': '0x', 'refundFee': '1'}");
+  }
+
+  private HttpHandler escrow(Status status) {
+    var code = List.of(Status.NONE, Status.OPEN, Status.FILLED, Status.REFUNDED).indexOf(status);
+    return rpcResult("'0x%064x%064x%064x%064x%064x'".formatted(7, 1, code, 0, 0));
+  }
+
+  private HttpHandler word(String digit) {
+    return rpcResult("'0x%s'".formatted(digit.repeat(64)));
+  }
+
+  private HttpHandler logsOf(Hash32... transactions) {
+    var logs = Stream.of(transactions).map(it -> "{'transactionHash': '%s'}".formatted(it));
+    return rpcResult(logs.toList().toString());
+  }
+
+  private static HttpHandler page() {
+    return whole(200, JSON, "{'items': [%s]}".formatted(reportJson(COMMITTED, "")));
+  }
+
+  /** Returns the report of an xT in which a contract has emitted an order's event. */
+  private static HttpHandler withOrder(Address contract, BigInteger nonce) {
+    var topic = OrderState.topicsOf(ORDER.user(), nonce).getFirst();
+    var log =
+        new ContractLog(
+            contract, List.of(topic, Hash32.ZERO, Hash32.ZERO, Hash32.ZERO), Bytes.EMPTY);
+    assertThat(OrdersContract.userOf(log)).as("the topic is that of the ABI").isPresent();
+    var results =
+        """
+        'results': [{'chainId': 1, 'transactions': [{'hash': '%1$s', 'status': 'success', 'gasUsed': 1,
+         'logsCut': false, 'logs': [{'address': '%2$s', 'data': '0x',
+         'topics': ['%3$s', '0x000000000000000000000000%4$s', '0x%5$064x', '%1$s']}]}]}],
+        """
+            .formatted(XT, contract, topic, ORDER.user().bytes().toHex(), nonce);
+    return whole(200, JSON, reportJson(INCLUDED, results));
   }
 
   private static HttpHandler order(String status) {
@@ -672,31 +792,40 @@ class SuperblockClientTest {
   }
 
   private HttpHandler rpcResult(String result) {
+    return rpcResponse("'result': " + result);
+  }
+
+  private HttpHandler rpcRevert(String data) {
+    return rpcResponse(
+        "'error': {'code': 3, 'message': 'execution reverted', 'data': '0x%s'}".formatted(data));
+  }
+
+  private HttpHandler rpcResponse(String outcome) {
     return exchange -> {
       var id = ApiJson.MAPPER.readTree(bodies.getLast()).path("id");
-      whole(200, JSON, "{'jsonrpc': '2.0', 'id': %s, 'result': %s}".formatted(id, result))
-          .handle(exchange);
+      whole(200, JSON, "{'jsonrpc': '2.0', 'id': %s, %s}".formatted(id, outcome)).handle(exchange);
     };
   }
 
-  private static String event(long id, StatusName status) {
+  static String event(long id, StatusName status) {
     return "id:%d\ndata:{'id': %d, 'xtId': '%s', 'at': 0, 'event': '%s', 'status': '%s', 'final': %b}\n\n"
         .formatted(id, id, XT, status, status, status.hasEnded());
   }
 
-  private static HttpHandler report(StatusName status) {
-    return whole(
-        200,
-        JSON,
-        """
-        {'xtId': '%s', 'bindingHash': '%s', 'status': '%s', 'final': %b, 'chains': [], 'signers': [],
-         'attempts': 1, 'queuedAt': 0, 'deadline': 0,
-         'reason': {'kind': 'CUTOVER', 'summary': 'It was late.'}}
-        """
-            .formatted(XT, XT, status, status.hasEnded()));
+  static HttpHandler report(StatusName status) {
+    return whole(200, JSON, reportJson(status, ""));
   }
 
-  private static HttpHandler accepted(XtId xt) {
+  private static String reportJson(StatusName status, String moreFields) {
+    return """
+    {'xtId': '%s', 'bindingHash': '%s', 'status': '%s', 'final': %b, 'chains': [], 'signers': [],
+     'attempts': 1, 'queuedAt': 0, 'deadline': 0, %s
+     'reason': {'kind': 'CUTOVER', 'summary': 'It was late.'}}
+    """
+        .formatted(XT, XT, status, status.hasEnded(), moreFields);
+  }
+
+  static HttpHandler accepted(XtId xt) {
     return whole(202, JSON, "{'xtId': '%s', 'status': 'QUEUED'}".formatted(xt));
   }
 
@@ -720,7 +849,7 @@ class SuperblockClientTest {
     return whole(status, "application/problem+json", problem);
   }
 
-  private static HttpHandler whole(int status, String type, String body) {
+  static HttpHandler whole(int status, String type, String body) {
     return exchange -> {
       begun(status, type, body).handle(exchange);
       exchange.close();

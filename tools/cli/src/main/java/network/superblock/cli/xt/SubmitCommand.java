@@ -156,7 +156,7 @@ final class SubmitCommand implements Callable<Integer> {
 
   private static XtRequest sign(XtSigner signer, UnsignedXt calls, PreparedXt prepared) {
     try {
-      return signer.sign(calls, prepared);
+      return signer.signUnique(calls, prepared);
     } catch (XtException.NotSigned e) {
       var remedy =
           switch (e.objection()) {

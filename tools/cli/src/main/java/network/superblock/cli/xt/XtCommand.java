@@ -40,8 +40,7 @@ public final class XtCommand {
       @Mixin NetworkOption network,
       @Mixin Output output) {
     var queue = network.queue();
-    // An xT can be resubmitted, and its event stream omits earlier submissions, so print its stored
-    // history first.
+    // The stored history needs no wait, so it is printed even with --wait=0s.
     var report = queue.call(client -> client.xts().get(xt));
     var past = requireNonNullElse(report.timeline(), List.<EventReport>of());
     past.forEach(output::item);

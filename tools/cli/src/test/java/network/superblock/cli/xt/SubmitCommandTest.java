@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import network.superblock.api.ApiJson;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.TransactionPosition;
@@ -24,7 +25,9 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.binding.BindingCheck;
 import network.superblock.protocol.binding.XtBuilder;
+import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 import org.junit.jupiter.api.AutoClose;
@@ -69,16 +72,18 @@ class SubmitCommandTest {
   @Test
   void signsTheUsersCallsAndFollowsTheXt() throws IOException {
     var xt = prepare(MAILBOX, TO);
-    assertThat(submit(CALLS, OWN_MAILBOX, "--print").out().strip())
-        .isEqualTo(StubResponses.json(XtSubmission.of(xt)));
+    var printed = submit(CALLS, OWN_MAILBOX, "--print");
+    assertSigned(printed);
+    assertThat(submit(CALLS, OWN_MAILBOX, "--print").out()).isNotEqualTo(printed.out());
 
     network.canned.put(
         "/api/v1/xts", StubResponses.json(new StatusResponse(xt.id(), StatusName.QUEUED)));
     StubResponses.put(
         network.canned, StubResponses.xt(xt.id(), StatusName.QUEUED, StatusName.INCLUDED));
     var sent = submit(CALLS, OWN_MAILBOX, "--json");
-    assertThat(sent.err().lines())
-        .containsExactly("Sending xT " + xt.id(), "Submitted xT " + xt.id(), "QUEUED", "INCLUDED");
+    assertThat(sent.err()).containsPattern("^Sending xT 0x[0-9a-f]{64}");
+    assertThat(sent.err().lines().skip(1))
+        .containsExactly("Submitted xT " + xt.id(), "QUEUED", "INCLUDED");
     assertThat(sent.out()).startsWith("{\"xtId\":\"" + xt.id() + "\",\"status\":\"INCLUDED\"");
 
     StubResponses.put(network.canned, StubResponses.xt(xt.id(), StatusName.ABORTED));
@@ -96,7 +101,11 @@ class SubmitCommandTest {
     assertThat(submit(CALLS, OWN_MAILBOX).out()).contains(xt.id().toString(), "INCLUDED");
 
     network.dropsOnce.add("/api/v1/xts");
-    assertRefused(submit(CALLS, OWN_MAILBOX, "--wait=0s"), "superblock xt watch " + xt.id());
+    var signed =
+        Files.writeString(directory.resolve("xt.json"), StubResponses.json(XtSubmission.of(xt)));
+    assertRefused(
+        Terminal.run("xt", "submit", signed.toString(), "--wait=0s", "--url=" + network.url()),
+        "superblock xt watch " + xt.id());
   }
 
   @Test
@@ -121,11 +130,10 @@ class SubmitCommandTest {
 
   @Test
   void signsWhatIsUnsafeAloneOnlyIfTheUserAllowsIt() throws IOException {
-    var xt = prepare(MAILBOX, TO, new TransactionPosition(CHAINS.getLast(), 0));
+    prepare(MAILBOX, TO, new TransactionPosition(CHAINS.getLast(), 0));
     assertRefused(
         submit(CALLS, OWN_MAILBOX, "--print"), "transaction 0 on rollup 2", "--allow-unsafe-alone");
-    assertThat(submit(CALLS, OWN_MAILBOX, "--print", "--allow-unsafe-alone").out().strip())
-        .isEqualTo(StubResponses.json(XtSubmission.of(xt)));
+    assertSigned(submit(CALLS, OWN_MAILBOX, "--print", "--allow-unsafe-alone"));
   }
 
   @Test
@@ -134,7 +142,9 @@ class SubmitCommandTest {
     assertRefused(submit(CALLS, OWN_MAILBOX), "binding belongs to other transactions");
     prepare(MAILBOX, TO);
     assertRefused(
-        submit(CALLS, OWN_MAILBOX, "--max-fee=0.000000000000399999"), "400000 wei", "--max-fee");
+        submit(CALLS, OWN_MAILBOX, "--max-fee=0.000000000000399999"),
+        "the limit is 399999",
+        "--max-fee");
     deadline = deadline.plusSeconds(3_600);
     prepare(MAILBOX, TO);
     assertRefused(submit(CALLS, OWN_MAILBOX), "over an hour away");
@@ -193,6 +203,20 @@ class SubmitCommandTest {
     var said = submit(CALLS, OWN_MAILBOX, "--key-file=" + key);
     assertRefused(said, key + ": a private key is 64 hex digits, but this has 63");
     assertThat(said.err()).doesNotContain("generate");
+  }
+
+  /** Asserts that the output is a bound xT with the user's call on each rollup. */
+  private static void assertSigned(Terminal.Said said) {
+    var legs =
+        ApiJson.MAPPER.readValue(said.out(), XtSubmission.class).transactions().stream()
+            .map(leg -> new TransactionRequest(leg.chainId(), leg.rawTransactions()));
+    var bound =
+        (BindingCheck.Bound) BindingCheck.of(new NetworkId("devnet"), new XtRequest(legs.toList()));
+    assertThat(bound.signers()).containsExactly(KEY.address());
+    assertThat(bound.legs()).map(BindingCheck.BoundLeg::chain).isEqualTo(CHAINS);
+    assertThat(bound.legs().stream().flatMap(leg -> leg.transactions().stream()))
+        .map(it -> it.body().recipient().orElseThrow())
+        .containsExactly(TO, TO);
   }
 
   private static void assertRefused(Terminal.Said said, String... words) {
