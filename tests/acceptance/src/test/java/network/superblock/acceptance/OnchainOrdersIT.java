@@ -78,6 +78,11 @@ class OnchainOrdersIT {
     run("delegation.test.mjs", folder);
   }
 
+  @Test
+  void theSdkPaysAsOftenAsItReportsDespiteFaults(@TempDir Path folder) throws Exception {
+    run("faults.test.mjs", folder);
+  }
+
   private void run(String script, Path folder) throws Exception {
     var mailbox = ChainSetup.ON_ROLLUPS.mailbox();
 
