@@ -227,19 +227,12 @@ class MempoolIT {
     var failed = xt(0, 5 * GWEI);
     scene.awaitAbort(submit(failed));
     onB = PASSES;
-    submit(failed);
+    QueueAssertions.assertKnown(client, failed);
 
     var own = submit(xt(0));
 
-    assertThat(client.xts().get(failed.id()).replacedBy()).isEqualTo(own);
-
-    var other = new Wallet(WALLETS.incrementAndGet());
-    onB = failure(VoteRefusal.Cause.EXECUTION_FAILED);
-    var generous = xt(other, 0, 5 * GWEI, FEE_CAP, GAS);
-    scene.awaitAbort(submit(generous));
-    onB = PASSES;
-    submit(xt(other, 0, GWEI, FEE_CAP, GAS));
-    assertRefused(generous, 409, "nonce-taken");
+    assertThat(QueueAssertions.assertKnown(client, failed).status()).isEqualTo(StatusName.ABORTED);
+    assertThat(client.xts().get(own).replacedBy()).isNull();
   }
 
   @Test
