@@ -7,6 +7,10 @@ public final class NetworkOrder extends FixtureOrder {
 
   @Override
   protected int groupOf(Class<?> test) {
-    return SharedDevnet.kindFor(test).ordinal();
+    return switch (SharedDevnet.kindFor(test)) {
+      case ONE_JVM -> 0;
+      case PROCESSES -> 1;
+      case NONE -> 2;
+    };
   }
 }
