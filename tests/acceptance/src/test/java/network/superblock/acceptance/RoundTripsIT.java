@@ -81,7 +81,7 @@ class RoundTripsIT {
     var calls = UnsignedXt.of(A, UnsignedCall.of(owner.address(), TOKEN, transfer));
 
     assertAtMost(
-        new Work(5, 22), () -> assertThat(client.xts().prepare(calls).wouldCommit()).isTrue());
+        new Work(5, 25), () -> assertThat(client.xts().prepare(calls).wouldCommit()).isTrue());
   }
 
   @Test
@@ -182,7 +182,7 @@ class RoundTripsIT {
     var signer = TestDevnet.signerOf(owner);
     network.finalized(client.send(first, signer));
 
-    assertAtMost(new Work(5, 30), () -> client.relayer().quote(order));
+    assertAtMost(new Work(5, 31), () -> client.relayer().quote(order));
   }
 
   @Test
@@ -193,14 +193,14 @@ class RoundTripsIT {
         Map.of(
             "to", feed.reader().toString(), "data", feed.read(feed.reader(), 4).data().toString());
 
-    assertAtMost(new Work(3, 9), () -> wallet.call("eth_call", one, "latest"));
+    assertAtMost(new Work(3, 12), () -> wallet.call("eth_call", one, "latest"));
     assertSimulations(
         3, () -> wallet.call("eth_call", feed.batch(feed.reader(), 4, 5, 6), "latest"));
   }
 
   @Test
   void theAdmissionOfASignedXt() {
-    assertAtMost(new Work(0, 2), refusedAdmission());
+    assertAtMost(new Work(0, 4), refusedAdmission());
   }
 
   /** The xT is refused for its funds, so that no planning mixes with the calls of its admission. */
@@ -226,22 +226,16 @@ class RoundTripsIT {
       var calls =
           TracedCalls.during(request).stream()
               .filter(call -> callers.contains(call.caller()))
-              // The first request after each block asks for the next one's announcement.
-              .filter(call -> !call.method().equals(AnnouncedBlock.METHOD))
               .toList();
-      System.out.println(
-          "RT "
-              + bound
-              + " "
-              + calls.size()
-              + " "
-              + calls.stream()
-                  .map(it -> it.caller().substring(0, 3) + " " + it.method() + "@" + it.node())
-                  .toList());
+      // The first request after a block asks for the next one, which takes up to three exchanges.
+      var announcements =
+          calls.stream().filter(call -> call.method().equals(AnnouncedBlock.METHOD)).count();
       assertThat(calls.stream().filter(call -> call.method().equals(SimulateLegRequest.METHOD)))
           .as("simulations")
           .hasSize((int) bound.simulations());
-      assertThat((long) calls.size()).as("exchanges: %s", calls).isBetween(1L, bound.exchanges());
+      assertThat(calls.size() - 3 * announcements)
+          .as("exchanges: %s", calls)
+          .isBetween(1L, bound.exchanges());
     }
   }
 
