@@ -572,10 +572,9 @@ test('a transaction has only the orders that it has opened itself, and few are l
   assert.equal(fetch.mock.callCount(), MOST_ORDERS);
 });
 
-test('the page follows an aborted xT while it can be sent again, and no final one', () => {
-  const deadline = new Date(1000).toISOString();
-  assert.equal(pauseOf({ status: 'QUEUED', final: false, deadline }, 0), 1000);
-  assert.equal(pauseOf({ status: 'ABORTED', final: true, deadline }, 999), 5000);
-  assert.equal(pauseOf({ status: 'ABORTED', final: true, deadline }, 1000), null);
-  assert.equal(pauseOf({ status: 'FINALIZED', final: true, deadline }, 0), null);
+test('the page follows no final xT, not even an aborted one before its deadline', () => {
+  const deadline = new Date(Date.now() + 60_000).toISOString();
+  assert.equal(pauseOf({ status: 'QUEUED', final: false, deadline }), 1000);
+  assert.equal(pauseOf({ status: 'ABORTED', final: true, deadline }), null);
+  assert.equal(pauseOf({ status: 'FINALIZED', final: true, deadline }), null);
 });

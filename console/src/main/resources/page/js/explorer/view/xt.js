@@ -72,12 +72,10 @@ export async function xt({ network }, id) {
 }
 
 /** Returns the milliseconds until the xT's next poll, or null if its status can no longer change. */
-export function pauseOf(report, now = Date.now()) {
-  if (report.final) return canBeSentAgain(report, now) ? 5000 : null;
+export function pauseOf(report) {
+  if (report.final) return null;
   return ['QUEUED', 'STARTED', 'COMMITTED'].includes(report.status) ? 1000 : 3000;
 }
-
-const canBeSentAgain = (report, now) => report.status === 'ABORTED' && now < Date.parse(report.deadline);
 
 function draw(network, report, legs, summary, trace) {
   const progress = progressOf(report);
@@ -139,11 +137,7 @@ function failure(report, legs, trace) {
       ...pairsOf(revert, leg && rollupOf(leg)),
       ['Revert data', revert && details('revert', 'Show', bytes(reason.revertData), hint(reasonText(reason)))],
     ]),
-    missingMessage(reason?.missingMessage, legs),
-    canBeSentAgain(report, Date.now())
-      ? hint(
-        'Anyone who has its signed transactions can resubmit it until its deadline, unless a signer cancels it.')
-      : null);
+    missingMessage(reason?.missingMessage, legs));
 }
 
 /** Describes a revert without a reason by naming the call that failed. */
