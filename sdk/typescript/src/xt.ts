@@ -336,14 +336,19 @@ export async function sendXtSync<calls extends readonly unknown[]>(
       throw about(error, { xtId: error?.xtId ?? idOf(xt), xt });
     });
   };
-  if (quote === undefined) return send(await signedXtOf(client, network, parameters));
-  if ('xt' in parameters) throw new InvalidInputError('quote', 'cannot be set with `xt`');
-  checkQuote(quote, 'quote');
-  return sendQuoted(client, network, parameters, quote.reusable, send);
+  if ('xt' in parameters) {
+    if (quote !== undefined) throw new InvalidInputError('quote', 'cannot be set with `xt`');
+    return send(await signedXtOf(client, network, parameters));
+  }
+  if (quote !== undefined) checkQuote(quote, 'quote');
+  return sendCalls(client, network, parameters, quote?.reusable ?? {}, send);
 }
 
-/** Signs calls with a quote. If their xT fails and was not simulated, this simulates them and sends them once more. */
-async function sendQuoted<calls extends readonly unknown[]>(
+/**
+ * Signs and sends calls. If their xT fails and was not simulated, or its messages have changed since its simulation,
+ * this simulates the calls and sends them once more.
+ */
+async function sendCalls<calls extends readonly unknown[]>(
   client: Client,
   network: Network,
   parameters: PrepareXtParameters<calls> & Signers,
@@ -356,8 +361,9 @@ async function sendQuoted<calls extends readonly unknown[]>(
   try {
     return await send(xt);
   } catch (failure) {
-    if (!first.reused || !(failure instanceof XtFailedError)) throw failure;
-    const hasTimeLeft = failure.status === 'EXPIRED' && parameters.deadline === undefined;
+    if (!(failure instanceof XtFailedError)) throw failure;
+    if (!first.reused && failure.reason?.cause !== 'MESSAGE_MISSING') throw failure;
+    const hasTimeLeft = first.reused && failure.status === 'EXPIRED' && parameters.deadline === undefined;
     if (failure.status !== 'ABORTED' && !hasTimeLeft) throw failure;
     const { prepared } = await prepare(client, network, parameters, reusable, true).catch((error) => {
       throw about(error, { xtId: failure.xtId, xt });

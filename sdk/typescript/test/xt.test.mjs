@@ -305,9 +305,12 @@ test('a refusal has the name of its problem, and an endless response is cut off'
   await assert.rejects(client.simulateXt({ xt }), /too large/);
 });
 
-const ending = (status) => ({
-  xtId: id(1), status, timeline: [{ id: 1, xtId: id(1), event: status, status, results: [], reason: seatTaken }],
-});
+const OVERTAKEN = { status: 'ABORTED', reason: { kind: 'VOTED_DOWN', cause: 'MESSAGE_MISSING', chains: [B] } };
+
+const ending = (end) => {
+  const { status, reason } = typeof end === 'string' ? { status: end, reason: seatTaken } : end;
+  return { xtId: id(1), status, timeline: [{ id: 1, xtId: id(1), event: status, status, results: [], reason }] };
+};
 
 /** Plays a queue that reuses every quote, and whose xTs end as given. Each simulation returns another quote. */
 async function quoting(t, endings, onRequote = () => {}) {
@@ -351,6 +354,17 @@ for (const [when, endings, onRequote, sent] of [
     assert.equal(signed.length, 2 * sent);
   });
 }
+
+test('a simulated xT is prepared again only if its messages have changed', async (t) => {
+  const { client, signed } = await quoting(t, [OVERTAKEN, 'INCLUDED', 'ABORTED', OVERTAKEN]);
+
+  assert.equal((await client.sendXtSync({ calls })).status, 'INCLUDED');
+  assert.equal(signed.length, 2 * 2);
+  await assert.rejects(client.sendXtSync({ calls }), { name: 'XtFailedError' });
+  assert.equal(signed.length, 2 * 3);
+  await assert.rejects(client.sendXtSync({ calls }), { name: 'XtFailedError' });
+  assert.equal(signed.length, 2 * 5);
+});
 
 test('an aborted xT is final, so its calls are sent again although their nonce has moved', async (t) => {
   const { client, quote } = await quoting(t, ['ABORTED', 'INCLUDED'], ({ legs }) => legs[0].transactions[0].nonce++);

@@ -6,6 +6,8 @@ import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.SubmissionReport;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtQuote;
+import network.superblock.api.xt.XtReport;
+import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,7 @@ public final class ReusableQuote {
     this(client, new AtomicReference<>());
   }
 
-  private ReusableQuote(SuperblockClient client, AtomicReference<@Nullable XtQuote> quote) {
+  ReusableQuote(SuperblockClient client, AtomicReference<@Nullable XtQuote> quote) {
     this.client = client;
     this.quote = quote;
   }
@@ -61,7 +63,7 @@ public final class ReusableQuote {
   /**
    * Prepares, signs and submits calls, and waits until their xT is {@code INCLUDED}. If an xT from
    * a reused quote aborts, or expires at its default deadline, this simulates the calls and sends
-   * them once more.
+   * them once more. It does the same if a simulated xT aborts because its messages have changed.
    *
    * @throws XtException.WouldFail if a simulation shows that the calls would not commit
    * @throws XtException as {@link XtSigner#sign} and {@link SuperblockClient#waitFor} do
@@ -72,13 +74,22 @@ public final class ReusableQuote {
     try {
       return commit(calls, prepared, signer);
     } catch (XtException.Ended ended) {
-      var status = ended.report().status();
-      var hasTimeLeft = status == StatusName.EXPIRED && calls.deadline() == null;
-      if (!prepared.reusesQuote() || (status != StatusName.ABORTED && !hasTimeLeft)) {
+      if (!mayBeOutdated(calls, prepared, ended.report())) {
         throw ended;
       }
       return commit(calls, client.withBackOff(() -> simulate(calls)), signer);
     }
+  }
+
+  /** Returns whether an xT may have failed only because of the state that it was prepared in. */
+  private static boolean mayBeOutdated(UnsignedXt calls, PreparedXt prepared, XtReport ended) {
+    var reason = ended.reason();
+    var lacksMessage = reason != null && reason.cause() == Cause.MESSAGE_MISSING;
+    return switch (ended.status()) {
+      case ABORTED -> prepared.reusesQuote() || lacksMessage;
+      case EXPIRED -> prepared.reusesQuote() && calls.deadline() == null;
+      default -> false;
+    };
   }
 
   private SubmissionReport commit(UnsignedXt calls, PreparedXt prepared, XtSigner signer) {

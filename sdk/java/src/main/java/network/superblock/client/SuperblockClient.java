@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -242,7 +243,8 @@ public final class SuperblockClient {
    * @throws XtException as {@link XtSigner#signUnique} does
    */
   public XtId send(UnsignedXt calls, XtSigner signer) {
-    return submit(sign(calls, signer));
+    WayHome.requireFullPayout(this, calls);
+    return submit(signer.signUnique(calls, withBackOff(() -> xts().prepare(calls))));
   }
 
   /**
@@ -269,10 +271,11 @@ public final class SuperblockClient {
 
   /**
    * Prepares, signs and submits calls as {@link #send} does, and waits until the xT is {@code
-   * INCLUDED}. It throws as {@link #send} and {@link #waitFor(XtId)} do.
+   * INCLUDED}. If the xT aborts because its messages have changed since it was prepared, this sends
+   * the calls once more. It throws as {@link #send} and {@link #waitFor(XtId)} do.
    */
   public SubmissionReport sendAndWait(UnsignedXt calls, XtSigner signer) {
-    return submitAndWait(sign(calls, signer), StatusName.INCLUDED, NO_TIMEOUT);
+    return new ReusableQuote(this, new AtomicReference<>(calls.quote())).sendAndWait(calls, signer);
   }
 
   /**
@@ -549,11 +552,6 @@ public final class SuperblockClient {
   private boolean isContract(ChainId chain, Address account) {
     var code = rollup(chain).codeAt(account);
     return !code.isEmpty() && !code.toHex().startsWith("ef0100");
-  }
-
-  private XtRequest sign(UnsignedXt calls, XtSigner signer) {
-    WayHome.requireFullPayout(this, calls);
-    return signer.signUnique(calls, withBackOff(() -> xts().prepare(calls)));
   }
 
   /** Returns whether a request may take as long as the queue lets a submission wait. */

@@ -66,6 +66,7 @@ class ReusableQuoteTest {
   private final Queue<StatusName> endings = new ConcurrentLinkedQueue<>();
   private volatile StatusName ending = INCLUDED;
   private volatile long nonceAfterAbort;
+  private volatile String cause = "EXECUTION_FAILED";
   private final List<String> submitted = new CopyOnWriteArrayList<>();
   private final HttpServer server;
   private final SuperblockClient client;
@@ -119,6 +120,18 @@ class ReusableQuoteTest {
   }
 
   @Test
+  void aSimulatedXtWhoseMessagesHaveChangedIsPreparedOnceMore() {
+    cause = "MESSAGE_MISSING";
+    endings.addAll(List.of(ABORTED, INCLUDED, ABORTED, ABORTED));
+
+    assertThat(client.sendAndWait(CALLS, SIGNER).status()).isEqualTo(INCLUDED);
+    assertThatExceptionOfType(XtException.Ended.class)
+        .isThrownBy(() -> client.sendAndWait(CALLS, SIGNER));
+
+    assertThat(submitted).hasSize(4).doesNotHaveDuplicates();
+  }
+
+  @Test
   void equalCallsThatArePreparedAlikeBecomeDifferentXts() {
     for (var i = 0; i < 2; i++) {
       quote.sendAndWait(CALLS, SIGNER);
@@ -163,9 +176,10 @@ class ReusableQuoteTest {
   private String report() {
     return """
     {"xtId": "%s", "bindingHash": "%s", "status": "%s", "final": false, "chains": [],
-     "signers": [], "attempts": 1, "queuedAt": 0, "deadline": 0}
+     "signers": [], "attempts": 1, "queuedAt": 0, "deadline": 0,
+     "reason": {"kind": "VOTED_DOWN", "summary": "", "cause": "%s"}}
     """
-        .formatted(Hash32.ZERO, Hash32.ZERO, ending);
+        .formatted(Hash32.ZERO, Hash32.ZERO, ending, cause);
   }
 
   private PreparedXt prepared(String step) {
