@@ -8,7 +8,7 @@ import { request } from './http.js';
 import { type Network, getReserveBytecode, rollupClient } from './network.js';
 import type { Plan } from './plan.js';
 import type { RouteParameters } from './route.js';
-import { type Contracts, remembered } from './versions.js';
+import { type Contracts, allVersions, remembered } from './versions.js';
 import { absent } from './wallet.js';
 
 /** The unit of a reserve's fee. */
@@ -70,6 +70,15 @@ export class ReserveFinder {
     throw new NoReserveError(
       `No reserve on rollup ${chainId} can exchange the token ${from} for ${to}. ${results.join('; ') || none}.`,
     );
+  }
+
+  /** Throws unless each reserve that the route's own calls name is genuine, in any version. */
+  async requireGenuine({ given }: Plan): Promise<void> {
+    const claims = await this.read(given.flatMap((call) => ('reserve' in call ? [call.reserve] : [])));
+    await Promise.all(claims.map(async (claim) => {
+      for (const contracts of allVersions(this.network)) if (await this.isGenuine(contracts, claim)) return;
+      throw new NoReserveError(`${claim.address} on rollup ${this.route.chainId} does not have the code of a reserve.`);
+    }));
   }
 
   /** Returns the network's well-formed entries for the destination. A network without the list has none. */

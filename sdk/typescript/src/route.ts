@@ -39,7 +39,7 @@ export type RouteContext = {
 export type RouteCall = { token?: Address; amount?: bigint } & (
   | { to: Address; data: Hex }
   | { to: Address; abi: Abi | readonly unknown[]; functionName: string; args?: readonly unknown[] }
-  /** Exchanges the token at a reserve, which pays the account or the `receiver` at least `minimum`. */
+  /** Exchanges the token at a genuine reserve, which pays the account or the `receiver` at least `minimum`. */
   | { reserve: Address; token: Address; receiver?: Address; minimum?: bigint }
 );
 
@@ -256,6 +256,7 @@ async function draft(network: Network, sender: Owner, parameters: RouteParameter
   const plan = await choosePlan(network, sender, chainId,
     (contracts) => planIn(contracts, spent, sender, parameters, placeholder),
     (it) => finder.serves(it));
+  await finder.requireGenuine(plan);
 
   // The calls' own ABIs let an `XtFailedError` decode their errors and name their functions.
   const ofCalls = plan.given.flatMap((call) => ('abi' in call ? call.abi as Abi : []))

@@ -200,6 +200,21 @@ test('an entry of the list counts only if the code at its address has the terms 
   assert.equal(reservesOf(await client.buildRoute(purchase()))[0], ofEther.address);
 });
 
+test("a reserve in the route's own calls must be genuine too", async (t) => {
+  const { client } = await connect(t);
+  // This copy reports a reserve's terms, but its code differs.
+  const fake = newKey().address;
+  await b.setCode({ address: fake, bytecode: `${await b.getCode({ address: ofEther.address })}00` });
+  const through = (reserve) =>
+    ({ chainId: B, spend: { token: ETH, amount: price }, calls: ({ token }) => [{ reserve, token }] });
+
+  for (const action of [client.buildRoute, client.quoteRoute]) {
+    await assert.rejects(action(through(fake)), { name: 'NoReserveError', shortMessage: /code of a reserve/ });
+    await assert.rejects(action(through(shop)), { name: 'NoReserveError', shortMessage: /has no reserve at/ });
+  }
+  assert.deepEqual(reservesOf(await client.buildRoute(through(ofEther.address))), [ofEther.address]);
+});
+
 test("a quote's failure is decoded, and a call that needs another rollup says so", async (t) => {
   const { client } = await connect(t);
   const crossing = { to: v2.mailbox, abi: mailboxAbi, functionName: 'read', args: [A, shop, 0n, '0x'] };

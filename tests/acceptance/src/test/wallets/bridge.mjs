@@ -32,9 +32,9 @@ for (const round of ['first', 'later']) {
 for (const [terms, refusal] of [
   [[goldReserve, 1n, 1000n * amount], /has too little liquidity/],
   [[devnetEtherReserve, 1n], /does not exchange the token/],
-  [[stranger, 1n], new RegExp(stranger, 'i')],
   [[goldReserve, amount], /you would receive 9995/],
 ]) await assert.rejects(a.quoteXt({ calls: [(await delivery(...terms)).call()] }), refusal);
+await assert.rejects(delivery(stranger, 1n), { name: 'NoReserveError', shortMessage: new RegExp(stranger, 'i') });
 
 const purchase = (ether, last, more) => a.buildRoute({
   chainId: B, spend: { token: zeroAddress, amount: ether }, returnToken: gold, ...more,
