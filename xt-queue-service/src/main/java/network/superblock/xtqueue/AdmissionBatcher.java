@@ -25,6 +25,7 @@ import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.domain.mempool.AdmissionRefusal;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.simulation.AccountReader;
+import network.superblock.xtqueue.simulation.PreparedPlans;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -54,6 +55,7 @@ public final class AdmissionBatcher implements AutoCloseable {
   private final SharedOverload overload;
   private final QueueMeters meters;
   private final XtTracer tracer;
+  private final PreparedPlans plans;
   private final Semaphore freeBytes = new Semaphore(MAX_BYTES_WAITING);
   private final Inbox<PendingAdmission> inbox;
 
@@ -64,13 +66,15 @@ public final class AdmissionBatcher implements AutoCloseable {
       SharedOverload overload,
       Inboxes inboxes,
       QueueMeters meters,
-      XtTracer tracer) {
+      XtTracer tracer,
+      PreparedPlans plans) {
     this.validator = validator;
     this.accounts = accounts;
     this.store = store;
     this.overload = overload;
     this.meters = meters;
     this.tracer = tracer;
+    this.plans = plans;
     this.inbox = inboxes.open(INBOX, this::step);
   }
 
@@ -83,8 +87,10 @@ public final class AdmissionBatcher implements AutoCloseable {
         .switchIfEmpty(validator.validate(submission))
         .flatMap(validation ->
             switch (validation) {
-              case Passed passed ->
-                  withAccounts(passed, origin).flatMap(it -> Mono.fromFuture(enqueue(it)));
+              case Passed passed -> {
+                plans.recognize(passed.binding(), passed.legs());
+                yield withAccounts(passed, origin).flatMap(it -> Mono.fromFuture(enqueue(it)));
+              }
               case AdmissionResult.Refused refused -> Mono.<AdmissionResult>just(refused);
             })
         .onErrorMap(

@@ -60,6 +60,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sequencers are scripted here. {@code WalletsIT} signs and commits prepared xTs. */
 @Timeout(240)
@@ -156,13 +157,17 @@ class PreparationIT {
     assertThat(scene.client.xts().simulate(XtSubmission.of(xt)).unsafeAlone()).isEqualTo(unsafe);
   }
 
-  @Test
-  void anXtThatIsSignedAsItWasPreparedIsNotSimulatedSoloAgain() {
-    var newcomer = new Wallet(713);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPreparedXtIsNotSimulatedSoloAgain(boolean raisesFeeCaps) {
+    var newcomer = new Wallet(raisesFeeCaps ? 7130 : 713);
     var own = callOf(newcomer, null);
     var calls = request(List.of(own, own), own);
-    var signer = new XtSigner(TestNetwork.MAILBOX, List.of(newcomer.key()), scene.network.clock());
-    var xt = signer.allowingUnsafeAlone().sign(calls, prepare(calls));
+    var signer =
+        new XtSigner(TestNetwork.MAILBOX, List.of(newcomer.key()), scene.network.clock())
+            .allowingUnsafeAlone();
+    var prepared = prepare(calls);
+    var xt = raisesFeeCaps ? signer.signUnique(calls, prepared) : signer.sign(calls, prepared);
     var rounds = onA.singleRounds();
 
     scene.submit(xt);

@@ -365,7 +365,7 @@ public final class XtPreparer {
                   checksFunds,
                   ready -> {
                     var binding = bindingOf(ready, deadline);
-                    plans.add(binding, plan.planner().messages());
+                    plans.add(binding, transactionsOf(ready), plan.planner().messages());
                     var quote = Quotes.of(xt, plan.legs(), measured).orElse(null);
                     return bound(ready, binding, format, unsafeIn(plan), quote, null);
                   });
@@ -403,8 +403,11 @@ public final class XtPreparer {
   }
 
   private XtBinding bindingOf(List<LegPricing.Ready> legs, Instant deadline) {
-    return XtBinding.of(
-        network, deadline, legs.stream().flatMap(leg -> leg.transactions().stream()).toList());
+    return XtBinding.of(network, deadline, transactionsOf(legs));
+  }
+
+  private static List<XtBinding.Unsigned> transactionsOf(List<LegPricing.Ready> legs) {
+    return legs.stream().flatMap(leg -> leg.transactions().stream()).toList();
   }
 
   private PreparedXt bound(

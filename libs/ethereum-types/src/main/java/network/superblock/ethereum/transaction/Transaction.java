@@ -81,6 +81,11 @@ public record Transaction(
         type, nonce, gas, feeCap, tipCap, recipient, value, data, accessList, authorizations);
   }
 
+  public Transaction withFeeCap(Wei cap) {
+    return new Transaction(
+        type, nonce, gasLimit, cap, tipCap, recipient, value, data, accessList, authorizations);
+  }
+
   public Transaction withAccessList(List<AccessListEntry> entries) {
     return new Transaction(
         type, nonce, gasLimit, feeCap, tipCap, recipient, value, data, entries, authorizations);
