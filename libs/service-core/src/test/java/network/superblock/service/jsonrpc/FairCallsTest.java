@@ -2,7 +2,6 @@ package network.superblock.service.jsonrpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +53,7 @@ class FairCallsTest {
   }
 
   @Test
-  void aSlowCallHoldsItsPermitTwiceAsLongAgainAndItsCallerFiveTimes() {
+  void aSlowCallHoldsItsPermitTwiceAsLongAgainAndItsCallerFiveTimes() throws Exception {
     var calls = FairCalls.paced("test", 1, Duration.ZERO).timedBy(clock);
     release.countDown();
     var slow =
@@ -62,22 +61,22 @@ class FairCallsTest {
             "slow",
             () -> {
               clock.advanceTimeBy(Duration.ofSeconds(10));
-              return "done";
+              return Thread.currentThread();
             });
-    slow.block();
-    await().until(() -> clock.getScheduledTaskCount() == 1);
+    // A call's thread reads the clock after it has responded, so the clock waits for that thread.
+    slow.toFuture().get().join();
     var again = call(calls, "slow");
-    var other = call(calls, "other");
+    var other = calls.run("other", Thread::currentThread).toFuture();
 
     clock.advanceTimeBy(Duration.ofSeconds(19));
-    assertThat(started).isEmpty();
+    assertThat(other).isNotDone();
     clock.advanceTimeBy(Duration.ofSeconds(1));
-    other.join();
+    other.get().join();
 
     clock.advanceTimeBy(Duration.ofSeconds(29));
     assertThat(again).isNotDone();
     clock.advanceTimeBy(Duration.ofSeconds(1));
-    assertThat(again.join()).isEqualTo("slow");
+    assertThat(again.get()).isEqualTo("slow");
   }
 
   @Test
