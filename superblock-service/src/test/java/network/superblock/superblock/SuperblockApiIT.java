@@ -88,6 +88,8 @@ class SuperblockApiIT {
       // The response's head has come: whatever happens from here on is streamed.
       var next = number(fixture.build());
       assertThat(number(events.next())).isEqualTo(next);
+      // A superblock that stays unmined would hold back those of the next test.
+      fixture.mineUntil(next, FINALIZED);
     }
     try (var events = raw.eventsAfter(path, 0)) {
       assertThat(number(events.next())).isLessThanOrEqualTo(before);

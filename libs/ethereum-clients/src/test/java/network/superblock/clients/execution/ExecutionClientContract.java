@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,6 +77,11 @@ public abstract class ExecutionClientContract {
   /** Starts a client on the genesis {@link TestClient#GENESIS}. */
   protected abstract TestClient start();
 
+  /** Returns the floor that the client keeps under the base fee. */
+  protected BigInteger leastBaseFee() {
+    return BigInteger.ZERO;
+  }
+
   @BeforeAll
   void startClient() {
     node = start();
@@ -103,7 +109,7 @@ public abstract class ExecutionClientContract {
     assertThat(header.timestamp()).isEqualTo(attributes.timestamp());
     assertThat(header.feeRecipient()).isEqualTo(FEE_RECIPIENT);
     assertThat(header.randomness()).isEqualTo(attributes.randomness());
-    assertThat(header.baseFee()).isEqualTo(parent.nextBaseFee());
+    assertThat(header.baseFee()).isEqualTo(parent.nextBaseFee().max(leastBaseFee()));
     assertThat(client.head()).isEqualTo(parent);
 
     assertThat(client.adopt(empty)).isEqualTo(new Valid());

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import network.superblock.clients.execution.ExecutionClientContract;
@@ -28,6 +29,11 @@ class AnvilClientIT extends ExecutionClientContract {
     var node = EthereumNode.start(NodeOptions.l2(CHAIN.value()).from(GENESIS));
     var client = new AnvilClient(TestNodes.client(node.rpc()), CHAIN);
     return new TestClient(client, node, node::close);
+  }
+
+  @Override
+  protected BigInteger leastBaseFee() {
+    return BigInteger.valueOf(10_000_000);
   }
 
   @Test
