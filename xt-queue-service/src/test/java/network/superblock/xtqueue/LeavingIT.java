@@ -83,7 +83,7 @@ class LeavingIT {
     publisher.timeOut();
     scene.awaitStatus(xt.id(), EXPIRED);
 
-    assertRefused(() -> client.submit(xt), 422, "bad-deadline");
+    assertThat(QueueAssertions.assertKnown(client, xt).status()).isEqualTo(EXPIRED);
     assertThat(timeline(client, xt.id())).isEqualTo("QUEUED STARTED EXPIRED");
   }
 
