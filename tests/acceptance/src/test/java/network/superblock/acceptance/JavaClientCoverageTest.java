@@ -14,12 +14,15 @@ class JavaClientCoverageTest {
 
   @Test
   void everyCallThatReadsIsMadeOnARealNetwork() {
+    var test = new ClassFileImporter().importClass(JavaClientIT.class);
     var called =
-        new ClassFileImporter()
-            .importClass(JavaClientIT.class).getMethodCallsFromSelf().stream()
-                .flatMap(call -> call.getTarget().resolveMember().stream())
-                .map(method -> method.reflect())
-                .toList();
+        Stream.concat(
+                test.getMethodCallsFromSelf().stream()
+                    .flatMap(call -> call.getTarget().resolveMember().stream()),
+                test.getMethodReferencesFromSelf().stream()
+                    .flatMap(reference -> reference.getTarget().resolveMember().stream()))
+            .map(method -> method.reflect())
+            .toList();
     var reads =
         Stream.of(SuperblockClient.class.getMethods())
             .flatMap(api -> Stream.<Method>of(api.getReturnType().getMethods()))

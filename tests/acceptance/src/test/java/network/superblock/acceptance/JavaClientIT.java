@@ -123,7 +123,7 @@ class JavaClientIT {
     assertThat(xts.calls(id)).extracting(LegCalls::chainId).containsExactly(A, B);
     for (var page :
         List.of(
-            xts.list(null, null),
+            xts.list(500, null),
             xts.withStatus(FINALIZED, 500, null),
             xts.ofAccount(from, 1, null),
             xts.ofAccountOn(from, B, 1, null),
