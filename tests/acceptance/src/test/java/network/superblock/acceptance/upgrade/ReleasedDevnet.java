@@ -7,11 +7,13 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.client.ApiException;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.opstack.OpPrograms;
 
 /** Runs a release's own {@code superblock devnet}. */
 final class ReleasedDevnet implements AutoCloseable {
@@ -47,7 +49,19 @@ final class ReleasedDevnet implements AutoCloseable {
             "JAVA_TOOL_OPTIONS",
             "-Dsuperblock.failpoints.test-only=true -Dsuperblock.failpoints.directory="
                 + failpoints);
+    command.environment().put("GETH", checkout.resolve("geth").toString());
+    command.environment().put("OP_STACK", unpinnedOpStack(data.resolveSibling("op-stack")));
     this.process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+  }
+
+  /** Links to our OP Stack without its pins, or the release would build its own in their place. */
+  private static String unpinnedOpStack(Path folder) throws IOException {
+    var ours = OpPrograms.ofThisProcess().folder();
+    Files.createDirectory(folder);
+    for (var name : List.of("op-geth", "op-node", "op-batcher", "op-conductor", "contracts")) {
+      Files.createSymbolicLink(folder.resolve(name), ours.resolve(name));
+    }
+    return folder.toString();
   }
 
   /** Waits until the network is up, and returns its URL. */

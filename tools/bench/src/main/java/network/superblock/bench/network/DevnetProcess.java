@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -104,7 +105,13 @@ public final class DevnetProcess implements AutoCloseable {
     // All classes but the host come from the other build.
     var host = DevnetHost.class.getProtectionDomain().getCodeSource().getLocation();
     var classPath = devnet + File.pathSeparator + Path.of(URI.create(host.toString()));
-    return new DevnetProcess(checkout, classPath, options, ChartJvm.ENVIRONMENT);
+    var environment = new HashMap<>(ChartJvm.ENVIRONMENT);
+    // .ci/build-released puts a release's own geth there.
+    var geth = checkout.toAbsolutePath().resolve("geth");
+    if (Files.exists(geth)) {
+      environment.put("GETH", geth.toString());
+    }
+    return new DevnetProcess(checkout, classPath, options, environment);
   }
 
   private ProcessHandle handle() {

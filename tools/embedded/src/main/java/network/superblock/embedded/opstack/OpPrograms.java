@@ -84,6 +84,10 @@ public final class OpPrograms {
     return program.toString();
   }
 
+  public Path folder() {
+    return folder;
+  }
+
   public boolean areInstalled() {
     return NAMES.stream().allMatch(this::has) && Files.isDirectory(folder.resolve("contracts"));
   }
