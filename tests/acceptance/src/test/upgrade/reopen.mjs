@@ -114,6 +114,11 @@ if (version === 1) {
   moved.delete(signer);
 }
 
+if (stored.openOrder) {
+  step('The order that was open is refunded.');
+  await assert.rejects(opener.a.waitForOpenOrder(stored.openOrder), { name: 'OrderRefundedError' });
+}
+
 step('The reserve is withdrawn, and the other wrappers go home.');
 const withdraw = { address: reserve, abi: reserveAbi, functionName: 'withdraw' };
 const localBefore = await balanceOf(funder.b, gold.address, funder.address);
@@ -147,11 +152,6 @@ assert.equal(route.account, stored.account);
 const last = await includeXt(holder.a, route.call(amount(20)));
 const ofB = await holder.a.readContract({ ...bridge, functionName: 'wrapperOf', args: [BigInt(B), gold.address] });
 assert.equal(await balanceOf(holder.a, ofB, holder.address), amount(20));
-
-if (stored.openOrder) {
-  step('The order that was open is refunded.');
-  await assert.rejects(opener.a.waitForOpenOrder(stored.openOrder), { name: 'OrderRefundedError' });
-}
 
 await holder.a.waitForXt({ xtId: last, until: 'FINALIZED' });
 writeFileSync('reopened.json', JSON.stringify({ firstOfHolder }));
