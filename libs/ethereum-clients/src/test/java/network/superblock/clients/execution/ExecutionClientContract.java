@@ -245,7 +245,7 @@ public abstract class ExecutionClientContract {
 
   /** A nonce can be used by the top and by the mempool, and only the top can be kept. */
   @Test
-  void leavesOutWhatTheTopMakesInvalid() {
+  protected void leavesOutWhatTheTopMakesInvalid() {
     var fine = node.pay(ALICE, SOMEBODY);
     client.submit(fine.raw());
     var top = new ArrayList<SignedTransaction>();

@@ -187,7 +187,7 @@ public final class GethClient implements ExecutionClient {
         transactions -> lastTrialOrNew(attributes, transactions),
         (topOnly, senders) ->
             execute(topOnly) instanceof PayloadStatus.Valid
-                ? SenderFilter.spenders(rpc, senders, topOnly.header())
+                ? onceWritten(topOnly, () -> SenderFilter.spenders(rpc, senders, topOnly.header()))
                 : Set.of());
   }
 

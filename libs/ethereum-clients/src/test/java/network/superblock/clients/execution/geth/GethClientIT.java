@@ -105,12 +105,7 @@ class GethClientIT extends ExecutionClientContract {
   @Test
   void anExecutedBlockIsReadOnlyOnceGethHasWrittenIt() {
     var write = new DeferredWrite();
-    var slow =
-        new GethClient(
-            new JsonRpcClient(
-                geth().engine(), TIMEOUT, 1 << 20, CallGuard.NONE, write, token(geth())),
-            TestNodes.client(geth().node().rpc(), write, TIMEOUT),
-            CHAIN);
+    var slow = clientWith(write);
     var payload = build(List.of(node.call(ALICE, BOB.address(), Bytes.EMPTY)));
     assertThat(slow.execute(payload)).isEqualTo(new PayloadStatus.Valid());
 
@@ -122,20 +117,47 @@ class GethClientIT extends ExecutionClientContract {
     assertThat(slow.footprints(payload, Set.of())).hasSize(1);
   }
 
+  @Test
+  void theSpendersOfATopAreReadOnlyOnceGethHasWrittenIt() {
+    var write = new DeferredWrite();
+    write.defersNextBlock = true;
+    var prompt = client;
+    client = clientWith(write);
+    try {
+      leavesOutWhatTheTopMakesInvalid();
+    } finally {
+      client = prompt;
+    }
+  }
+
+  private GethClient clientWith(DeferredWrite write) {
+    return new GethClient(
+        new JsonRpcClient(geth().engine(), TIMEOUT, 1 << 20, CallGuard.NONE, write, token(geth())),
+        TestNodes.client(geth().node().rpc(), write, TIMEOUT),
+        CHAIN);
+  }
+
   /**
    * Lets geth know no block by its hash, until the next {@code newPayload} has awaited its write.
    */
   private static final class DeferredWrite implements Interceptor {
     boolean isPending;
+    boolean defersNextBlock;
 
     @Override
     public Response intercept(Chain chain) throws IOException {
       var body = new Buffer();
       requireNonNull(chain.request().body()).writeTo(body);
       var call = body.readUtf8();
-      isPending &= !call.contains("engine_newPayload");
+      var isNewPayload = call.contains("engine_newPayload");
+      if (isNewPayload) {
+        isPending = defersNextBlock;
+        defersNextBlock = false;
+      }
       var sent =
-          isPending ? call.replaceAll("0x\\p{XDigit}{64}\"", "0x" + "1".repeat(64) + '"') : call;
+          isPending && !isNewPayload
+              ? call.replaceAll("0x\\p{XDigit}{64}\"", "0x" + "1".repeat(64) + '"')
+              : call;
       var json = RequestBody.create(sent, MediaType.get("application/json"));
       return chain.proceed(chain.request().newBuilder().post(json).build());
     }
