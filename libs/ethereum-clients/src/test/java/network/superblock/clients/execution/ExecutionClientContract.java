@@ -245,7 +245,11 @@ public abstract class ExecutionClientContract {
 
   /** A nonce can be used by the top and by the mempool, and only the top can be kept. */
   @Test
-  protected void leavesOutWhatTheTopMakesInvalid() {
+  void leavesOutWhatTheTopMakesInvalid() {
+    assertLeavesOutInvalidatedTransactions();
+  }
+
+  protected void assertLeavesOutInvalidatedTransactions() {
     var fine = node.pay(ALICE, SOMEBODY);
     client.submit(fine.raw());
     var top = new ArrayList<SignedTransaction>();

@@ -124,7 +124,7 @@ class GethClientIT extends ExecutionClientContract {
     var prompt = client;
     client = clientWith(write);
     try {
-      leavesOutWhatTheTopMakesInvalid();
+      assertLeavesOutInvalidatedTransactions();
     } finally {
       client = prompt;
     }
