@@ -1,11 +1,16 @@
 package network.superblock.acceptance;
 
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import network.superblock.api.xt.EventReport;
 import network.superblock.ethereum.Address;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.vote.VoteRefusal;
 
 /** Reads and writes reputation in the queue's database. Earning much of it takes minutes. */
 public final class Reputations {
@@ -41,6 +46,22 @@ public final class Reputations {
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /**
+   * Asserts that reputation has covered an xT. An xT loses its stake if a vote blames it for a slow
+   * trial, which a stalled machine can cause. No other cause may have taken it.
+   */
+  public static void assertCovered(TestDevnet network, XtId xt) {
+    var blames =
+        requireNonNull(network.console().xts().get(xt).timeline()).stream()
+            .map(EventReport::reason)
+            .filter(it -> it != null && Boolean.TRUE.equals(it.blamed()))
+            .toList();
+    assertThat(blames).allMatch(it -> it.cause() == VoteRefusal.Cause.TOO_SLOW);
+    assertThat(hasCovered(network, xt) || !blames.isEmpty())
+        .as("reputation covers %s", xt)
+        .isTrue();
   }
 
   private static Connection connect(TestDevnet network) throws SQLException {

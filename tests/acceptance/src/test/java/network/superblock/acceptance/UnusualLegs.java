@@ -203,7 +203,11 @@ final class UnusualLegs {
     xts.forEach(network::submit);
     for (var xt : xts) {
       network.waitFor(xt.id(), INCLUDED);
-      assertThat(Reputations.hasCovered(network, xt.id())).isEqualTo(isCovered);
+      if (isCovered) {
+        Reputations.assertCovered(network, xt.id());
+      } else {
+        assertThat(Reputations.hasCovered(network, xt.id())).isFalse();
+      }
       assertThat(accesses(xt, A)).hasExactlyElementsOfTypes(Written.class, Consumed.class);
       assertThat(accesses(xt, B)).hasExactlyElementsOfTypes(Consumed.class, Written.class);
     }

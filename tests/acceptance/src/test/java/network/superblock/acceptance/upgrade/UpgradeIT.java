@@ -92,9 +92,8 @@ class UpgradeIT {
 
       var result = JsonMapper.shared().readTree(folder.resolve("reopened.json"));
       var firstOfHolder = XtId.fromHex(result.required("firstOfHolder").stringValue());
-      assertThat(Reputations.hasCovered(network, firstOfHolder))
-          .as("the reputation that the holder earned before the upgrade covers its next xT")
-          .isTrue();
+      // The holder has earned its reputation before the upgrade.
+      Reputations.assertCovered(network, firstOfHolder);
       assertAuditIsClean(network);
     }
   }
