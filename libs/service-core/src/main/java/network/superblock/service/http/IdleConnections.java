@@ -1,5 +1,8 @@
 package network.superblock.service.http;
 
+import static java.util.Comparator.comparingInt;
+import static java.util.Objects.requireNonNull;
+
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -8,20 +11,30 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.LastHttpContent;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.SequencedSet;
+import java.util.Set;
+import network.superblock.service.security.ClientAddress;
 import org.springframework.boot.reactor.netty.NettyServerCustomizer;
 import reactor.netty.NettyPipeline;
 import reactor.netty.http.server.HttpServer;
 
 /**
  * Limits the connections that have no open request, because they are unused or have not finished
- * their headers. Above the limit, closes the one that has been idle the longest, so that a new
- * connection is never rejected.
+ * their headers. Above the limit, the address that has the most loses its oldest one. So a new
+ * connection is never rejected, and one address cannot evict the others.
  */
 final class IdleConnections implements NettyServerCustomizer {
 
-  private final SequencedSet<Channel> idle = new LinkedHashSet<>();
+  private final Map<Channel, String> addresses = new HashMap<>();
+
+  /** Each address's idle connections, oldest first. */
+  private final Map<String, SequencedSet<Channel>> idle = new LinkedHashMap<>();
+
   private final int limit;
 
   IdleConnections(int limit) {
@@ -43,17 +56,24 @@ final class IdleConnections implements NettyServerCustomizer {
   private void add(Channel channel) {
     Channel oldest;
     synchronized (this) {
-      idle.add(channel);
-      if (idle.size() <= limit) {
+      var address = ClientAddress.ofPeer(channel.remoteAddress());
+      addresses.put(channel, address);
+      idle.computeIfAbsent(address, _ -> new LinkedHashSet<>()).add(channel);
+      if (addresses.size() <= limit) {
         return;
       }
-      oldest = idle.removeFirst();
+      oldest = Collections.max(idle.values(), comparingInt(Set::size)).getFirst();
+      remove(oldest);
     }
     var _ = oldest.close();
   }
 
   private synchronized void remove(Channel channel) {
-    idle.remove(channel);
+    var address = addresses.remove(channel);
+    if (address != null) {
+      requireNonNull(idle.get(address)).remove(channel);
+      idle.remove(address, Set.of());
+    }
   }
 
   /** Counts one connection's open requests, on its event loop. A WebSocket's never ends. */

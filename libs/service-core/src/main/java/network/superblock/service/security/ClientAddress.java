@@ -2,9 +2,12 @@ package network.superblock.service.security;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 import network.superblock.protocol.queue.CallerName;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.util.StringUtils;
 
@@ -21,12 +24,18 @@ public final class ClientAddress {
     return new CallerName.IpAddress(addressOf(request, trustedProxies));
   }
 
+  /** Names the other end of a connection. */
+  public static String ofPeer(@Nullable SocketAddress peer) {
+    return peer instanceof InetSocketAddress it && !it.isUnresolved()
+        ? network(it.getAddress())
+        : "unknown";
+  }
+
   private static String addressOf(ServerHttpRequest request, int trustedProxies) {
     var forwarded = String.join(",", request.getHeaders().getOrEmpty("X-Forwarded-For"));
     var hops = StringUtils.tokenizeToStringArray(forwarded, ",");
     if (trustedProxies == 0 || hops.length < trustedProxies) {
-      var peer = request.getRemoteAddress();
-      return peer == null || peer.isUnresolved() ? "unknown" : network(peer.getAddress());
+      return ofPeer(request.getRemoteAddress());
     }
     var hop = WITH_PORT.matcher(hops[hops.length - trustedProxies]).replaceFirst("$1");
     try {

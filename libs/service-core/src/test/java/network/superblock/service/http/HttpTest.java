@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigInteger;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,10 +27,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -290,6 +295,21 @@ class HttpTest {
     assertThat(type(get("/chains/%00"), 400)).isEqualTo("bad-request");
     assertThat(problem(get("/chains/" + "1".repeat(5000)), 400).get("detail").asString())
         .contains("too long");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void logsNothingForARequestThatIsNeverFinished(CapturedOutput log) throws Exception {
+    try (var socket = new Socket(base.getHost(), base.getPort())) {
+      socket
+          .getOutputStream()
+          .write("GET / HTTP/1.1\r\nHost: x\r\n".getBytes(StandardCharsets.US_ASCII));
+      socket.shutdownOutput();
+      var _ = socket.getInputStream().readAllBytes();
+    }
+    assertThat(type(get("/chains/" + "1".repeat(5000)), 400)).isEqualTo("bad-request");
+
+    assertThat(log.getAll()).doesNotContain("WARN");
   }
 
   @Test

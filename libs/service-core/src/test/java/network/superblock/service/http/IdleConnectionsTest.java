@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.ArrayList;
@@ -25,16 +26,19 @@ class IdleConnectionsTest {
   private final List<Socket> sockets = new ArrayList<>();
   private final Semaphore accepted = new Semaphore(0);
   private final Sinks.Many<String> events = Sinks.many().replay().all();
-  private final DisposableServer server =
-      new IdleConnections(1)
-          .apply(HttpServer.create().host("127.0.0.1"))
-          .doOnChannelInit((_, _, _) -> accepted.release())
-          .route(routes ->
-              routes
-                  .get("/now", (_, response) -> response.sendString(Mono.just("now")))
-                  .get("/events", (_, response) -> response.sendString(events.asFlux()))
-                  .ws("/socket", (_, socket) -> socket.sendString(events.asFlux())))
-          .bindNow();
+  private DisposableServer server = serverFor(1);
+
+  private DisposableServer serverFor(int limit) {
+    return new IdleConnections(limit)
+        .apply(HttpServer.create().host("127.0.0.1"))
+        .doOnChannelInit((_, _, _) -> accepted.release())
+        .route(routes ->
+            routes
+                .get("/now", (_, response) -> response.sendString(Mono.just("now")))
+                .get("/events", (_, response) -> response.sendString(events.asFlux()))
+                .ws("/socket", (_, socket) -> socket.sendString(events.asFlux())))
+        .bindNow();
+  }
 
   @AfterEach
   void close() throws IOException {
@@ -53,6 +57,22 @@ class IdleConnectionsTest {
     readUntil(send("GET /now" + END), "now");
 
     assertThat(isClosed(slow)).isTrue();
+  }
+
+  @Test
+  void anAddressWithManyConnectionsLosesOnlyItsOwn() throws Exception {
+    server.disposeNow();
+    server = serverFor(3);
+    var slow = sendFrom("127.0.0.2", "GET /now");
+
+    var first = send("");
+    for (var i = 0; i < 10; i++) {
+      send("");
+    }
+
+    assertThat(isClosed(first)).isTrue();
+    slow.getOutputStream().write(END.getBytes(US_ASCII));
+    readUntil(slow, "now");
   }
 
   @Test
@@ -95,7 +115,12 @@ class IdleConnectionsTest {
   }
 
   private Socket send(String text) throws IOException, InterruptedException {
+    return sendFrom("127.0.0.1", text);
+  }
+
+  private Socket sendFrom(String address, String text) throws IOException, InterruptedException {
     var socket = new Socket();
+    socket.bind(new InetSocketAddress(address, 0));
     sockets.add(socket);
     socket.setSoTimeout(20_000);
     socket.connect(server.address());
