@@ -134,6 +134,9 @@ public final class OrdersContract {
     }
   }
 
+  /** The first topic of {@code OrderExecuted}. The user, the nonce and the app are the others. */
+  public static final Hash32 EXECUTED_TOPIC = ORDERS.topic("OrderExecuted");
+
   private OrdersContract() {}
 
   /**
@@ -187,6 +190,10 @@ public final class OrdersContract {
   /** Encodes the error with which an order reverts if it misses its minimum. */
   public static Bytes receivedTooLittle(BigInteger received, BigInteger atLeast) {
     return Abi.selector("ReceivedTooLittle(uint256,uint256)").concat(Abi.encode(received, atLeast));
+  }
+
+  public static boolean isOpen(Bytes input) {
+    return ORDERS.isCallOf("open", input);
   }
 
   public static boolean isServe(Bytes input) {

@@ -64,10 +64,11 @@ class RoundTripsIT {
    * The work for one request.
    *
    * @param simulations the executions of a leg for a quote, and the solo simulations of an xT
+   * @param runs the execution clients' simulations and traces for them
    * @param exchanges the relayer's and the queue's calls to sequencers, and the calls that those
    *     make to their execution clients for the queue
    */
-  private record Work(long simulations, long exchanges) {}
+  private record Work(long simulations, long runs, long exchanges) {}
 
   RoundTripsIT(TestDevnet network) {
     this.network = network;
@@ -81,7 +82,7 @@ class RoundTripsIT {
     var calls = UnsignedXt.of(A, UnsignedCall.of(owner.address(), TOKEN, transfer));
 
     assertAtMost(
-        new Work(5, 25), () -> assertThat(client.xts().prepare(calls).wouldCommit()).isTrue());
+        new Work(3, 5, 18), () -> assertThat(client.xts().prepare(calls).wouldCommit()).isTrue());
   }
 
   @Test
@@ -91,7 +92,7 @@ class RoundTripsIT {
     var quote = new ReusableQuote(client);
     quote.simulate(calls);
 
-    assertAtMost(new Work(0, 6), () -> assertThat(quote.prepare(calls).wouldCommit()).isTrue());
+    assertAtMost(new Work(0, 0, 6), () -> assertThat(quote.prepare(calls).wouldCommit()).isTrue());
   }
 
   @Test
@@ -159,7 +160,7 @@ class RoundTripsIT {
     var nonces = new AtomicLong();
 
     assertSimulations(
-        5,
+        3,
         () -> {
           var gas = wallet.estimate(user.address(), token.on(A), transfer);
           var nonce = nonces.getAndIncrement();
@@ -182,7 +183,20 @@ class RoundTripsIT {
     var signer = TestDevnet.signerOf(owner);
     network.finalized(client.send(first, signer));
 
-    assertAtMost(new Work(5, 31), () -> client.relayer().quote(order));
+    assertAtMost(new Work(3, 6, 24), () -> client.relayer().quote(order));
+    assertAtMost(new Work(3, 6, 32), () -> client.relayer().quote(order.asOnchain()));
+  }
+
+  /**
+   * A call that waits for a result has no second run in its first round, unlike the bridge's move.
+   */
+  @Test
+  void theQuoteOfAnOnchainOrderThatCallsAnotherRollup() {
+    var transfer = TokenPair.transferTo(B, owner.address(), 1);
+    var order =
+        new UnsignedOrder(A, owner.address(), TOKEN, BigInteger.ONE, TOKEN, transfer, ORDERS);
+
+    assertAtMost(new Work(3, 5, 31), () -> client.relayer().quote(order.asOnchain()));
   }
 
   @Test
@@ -193,14 +207,14 @@ class RoundTripsIT {
         Map.of(
             "to", feed.reader().toString(), "data", feed.read(feed.reader(), 4).data().toString());
 
-    assertAtMost(new Work(3, 12), () -> wallet.call("eth_call", one, "latest"));
+    assertAtMost(new Work(3, 5, 12), () -> wallet.call("eth_call", one, "latest"));
     assertSimulations(
         3, () -> wallet.call("eth_call", feed.batch(feed.reader(), 4, 5, 6), "latest"));
   }
 
   @Test
   void theAdmissionOfASignedXt() {
-    assertAtMost(new Work(0, 4), refusedAdmission());
+    assertAtMost(new Work(0, 0, 4), refusedAdmission());
   }
 
   /** The xT is refused for its funds, so that no planning mixes with the calls of its admission. */
@@ -215,7 +229,7 @@ class RoundTripsIT {
   }
 
   private void assertSimulations(long count, Runnable request) {
-    assertAtMost(new Work(count, Long.MAX_VALUE), request);
+    assertAtMost(new Work(count, Long.MAX_VALUE, Long.MAX_VALUE), request);
   }
 
   /** Runs a request once to fill the caches. Each of the next three runs must keep the bound. */
@@ -233,6 +247,12 @@ class RoundTripsIT {
       assertThat(calls.stream().filter(call -> call.method().equals(SimulateLegRequest.METHOD)))
           .as("simulations")
           .hasSize((int) bound.simulations());
+      assertThat(
+              calls.stream()
+                  .filter(call -> call.method().matches("eth_simulateV1|debug_traceCall"))
+                  .count())
+          .as("runs: %s", calls)
+          .isLessThanOrEqualTo(bound.runs());
       assertThat(calls.size() - 3 * announcements)
           .as("exchanges: %s", calls)
           .isBetween(1L, bound.exchanges());

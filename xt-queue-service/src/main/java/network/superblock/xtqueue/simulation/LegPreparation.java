@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
-import network.superblock.contracts.CallRouterContract;
+import network.superblock.clients.simulation.LegSimulator;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.Round;
@@ -49,13 +49,11 @@ final class LegPreparation {
 
   /** Finds the leg's gas limits, or fails with a {@link SimulationException}. */
   Mono<Outcome> run() {
-    // Set each gas limit 50% above the gas used. A call needs more than it ends up using, because
-    // of refunds (EIP-3529) and the 1/64 withheld from nested calls (EIP-150).
     var limits =
         indexes()
             .mapToLong(i ->
                 call(i).gas() == null
-                    ? used(first, i) * 3 / 2 + CallRouterContract.gasHeadroomOf(call(i).input())
+                    ? LegSimulator.gasLimitFor(used(first, i), call(i).input())
                     : ownGas(call(i)))
             .toArray();
     // Reduce the calls' gas safety margins if their total would exceed the gas allowed per leg.
@@ -64,7 +62,9 @@ final class LegPreparation {
         limits[i] -= Math.clamp(withBindings(limits) - LegBudget.GAS_LIMITS, 0, used(first, i) / 4);
       }
     }
-    return tryWith(limits, 1);
+    return LongStream.of(limits).boxed().toList().equals(first.triedGas())
+        ? Mono.just(measured(limits, first))
+        : tryWith(limits, 1);
   }
 
   private static long withBindings(long[] limits) {

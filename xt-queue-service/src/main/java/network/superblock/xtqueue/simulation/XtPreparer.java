@@ -29,6 +29,7 @@ import network.superblock.api.xt.XtQuote;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.api.xt.XtTrace;
+import network.superblock.clients.simulation.SetupCalls;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Authorization;
@@ -41,7 +42,6 @@ import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.postgres.JsonRows;
-import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.RollupDirectory.Registration;
 import network.superblock.xtqueue.RollupMailboxes;
@@ -332,8 +332,7 @@ public final class XtPreparer {
     var fresh = new Planner(chains);
     if (!checksFunds) {
       chains.forEach(chain ->
-          fresh.assumeNoReads(
-              chain, SimulateLegRequest.countLeadingTokenCalls(legs.callsOn(chain))));
+          fresh.assumeNoReads(chain, SetupCalls.countWithoutReads(legs.callsOn(chain), mailbox)));
     }
     return simulation
         .plan(fresh, legs, () -> admission.accept(legs.all()))

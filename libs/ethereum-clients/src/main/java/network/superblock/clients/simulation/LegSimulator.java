@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import network.superblock.clients.execution.ExecutedTransaction;
 import network.superblock.clients.execution.TracedTransaction;
 import network.superblock.clients.execution.rpc.BlockSimulation;
@@ -30,6 +32,7 @@ import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.block.ResultBudget;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
@@ -50,11 +53,6 @@ import network.superblock.service.simulation.SimulateLegRequest;
  * docs/spec/queue.md, "Solo simulation".
  */
 public final class LegSimulator {
-
-  /** The gas of a setup call in an untraced leg. A call that needs half of it is traced instead. */
-  private static final long SETUP_CALL_GAS = 250_000;
-
-  private static final int MAX_SETUP_CALLS = 2;
 
   /** Whether a transaction could be included in a block after those already simulated. */
   private sealed interface Validity {}
@@ -119,18 +117,15 @@ public final class LegSimulator {
    * setup calls. Returns empty if the leg must be traced.
    */
   private Optional<SimulatedLeg> untraced() {
-    var setupCalls = countSetupCalls();
+    var setup = SetupCalls.gasOfAll(leg.calls(), mailbox.mailbox());
+    var setupCalls = setup.size();
     var delegates = leg.calls().stream().anyMatch(call -> !call.authorizations().isEmpty());
-    if (round.traced()
-        || delegates
-        || leg.size() > setupCalls + 1
-        || setupCalls > MAX_SETUP_CALLS) {
+    if (round.traced() || delegates || leg.size() > setupCalls + 1 || setupCalls > SetupCalls.MAX) {
       return Optional.empty();
     }
     var calls = new ArrayList<>(List.of(begin()));
     for (var index = 0; index < leg.size(); index++) {
-      var gas =
-          index < setupCalls ? SETUP_CALL_GAS : LegBudget.GAS_LIMITS - setupCalls * SETUP_CALL_GAS;
+      var gas = index < setupCalls ? setup.get(index) : LegBudget.GAS_LIMITS - sum(setup);
       if (!(validity(index, gas) instanceof Valid(var call))) {
         return Optional.empty();
       }
@@ -139,16 +134,9 @@ public final class LegSimulator {
     return block
         .runUntraced(calls)
         .filter(all -> !all.getFirst().summary().failed())
-        .filter(all -> all.stream().skip(1).limit(setupCalls).allMatch(LegSimulator::hadAmpleGas))
+        .filter(all ->
+            IntStream.range(0, setupCalls).allMatch(i -> hadAmpleGas(all.get(i + 1), setup.get(i))))
         .flatMap(all -> readUntraced(calls, all));
-  }
-
-  /** Counts the leading calls that only read the results of views, or move or approve tokens. */
-  private int countSetupCalls() {
-    var calls = leg.calls();
-    var views =
-        calls.size() > 1 && CallRouterContract.isReadViewResults(calls.getFirst().data()) ? 1 : 0;
-    return views + SimulateLegRequest.countLeadingTokenCalls(calls.subList(views, calls.size()));
   }
 
   /** Reads the results of {@code begin} and the leg. Returns empty if the leg must be traced. */
@@ -173,19 +161,70 @@ public final class LegSimulator {
     if (payments.objection().isPresent()) {
       return payments.objection().map(LegSimulator::refused);
     }
-    var again = new ArrayList<>(calls);
-    again.subList(1, again.size()).replaceAll(SpareGas.of(leg)::addTo);
-    return SecondRun.of(block, mailbox, again, all, payments.receivers())
-        .filter(second -> second.caughtIn().isEmpty())
-        .map(second -> succeeded(result, ran, payments.payees(second.code()), false));
+    var withSpareGas = new ArrayList<>(calls);
+    withSpareGas.subList(1, calls.size()).replaceAll(SpareGas.of(leg)::addTo);
+    BiFunction<List<Call>, List<Long>, Optional<SimulatedLeg>> confirmed =
+        (again, limits) ->
+            SecondRun.of(block, mailbox, again, all, payments.receivers())
+                .filter(second -> second.caughtIn().isEmpty())
+                .map(second ->
+                    succeeded(result, ran, payments.payees(second.code()), false, limits));
+    return limitsToTry(ran)
+        .flatMap(limits -> confirmed.apply(onTrial(calls, limits), limits))
+        .or(() -> confirmed.apply(withSpareGas, List.of()));
+  }
+
+  /**
+   * Returns the gas limit that a quote proposes for a call. A call needs more than it ends up
+   * using, because of refunds (EIP-3529) and the 1/64 withheld from nested calls (EIP-150).
+   */
+  public static long gasLimitFor(long gasUsed, Bytes input) {
+    return gasUsed * 3 / 2 + CallRouterContract.gasHeadroomOf(input);
+  }
+
+  /** Returns the gas limits that a quote would propose, if a call lacks one and they fit a leg. */
+  private Optional<List<Long>> limitsToTry(List<ExecutedTransaction> ran) {
+    var limits = new ArrayList<Long>();
+    for (var call : leg.calls()) {
+      var used = ran.get(limits.size()).summary().gasUsed();
+      limits.add(call.gasLimit() == 0 ? gasLimitFor(used, call.data()) : call.gasLimit());
+    }
+    return leg.calls().stream().allMatch(it -> it.gasLimit() > 0) || spareBeside(limits) < 0
+        ? Optional.empty()
+        : Optional.of(limits);
+  }
+
+  private static long spareBeside(List<Long> limits) {
+    return LegBudget.GAS_LIMITS - sum(limits) - limits.size() * XtBinding.ENTRY_GAS;
+  }
+
+  /**
+   * Returns the calls for a second run that is also their gas trial. Each call has its limit in one
+   * of the two runs, and ample gas in the other.
+   */
+  private List<Call> onTrial(List<Call> first, List<Long> limits) {
+    var spare = new SpareGas(spareBeside(limits));
+    var again = new ArrayList<>(List.of(first.getFirst()));
+    for (var i = 0; i < limits.size(); i++) {
+      var call = first.get(i + 1);
+      again.add(
+          leg.calls().get(i).gasLimit() == 0
+              ? new Call(call.sender(), call.body().withGasLimit(limits.get(i)))
+              : spare.addTo(call));
+    }
+    return again;
   }
 
   private LegResultReader newReader() {
     return new LegResultReader(mailbox, round.inbox().size(), this::withTransaction);
   }
 
-  private static boolean hadAmpleGas(ExecutedTransaction setupCall) {
-    return !setupCall.summary().failed() && setupCall.summary().gasUsed() < SETUP_CALL_GAS / 2;
+  private static boolean hadAmpleGas(ExecutedTransaction setupCall, long gas) {
+    return !setupCall.summary().failed() && setupCall.summary().gasUsed() < gas / 2;
+  }
+
+  private static long sum(List<Long> gas) {
+    return gas.stream().mapToLong(Long::longValue).sum();
   }
 
   /**
@@ -245,8 +284,9 @@ public final class LegSimulator {
     return payments
         .objection()
         .map(LegSimulator::refused)
-        .orElseGet(
-            () -> succeeded(result, executed, payments.payees(codeOf(payments.receivers())), true));
+        .orElseGet(() ->
+            succeeded(
+                result, executed, payments.payees(codeOf(payments.receivers())), true, List.of()));
   }
 
   /** Returns the start of the accounts' code after the traced transactions. */
@@ -397,7 +437,8 @@ public final class LegSimulator {
       SimulationResult result,
       List<? extends ExecutedTransaction> executed,
       Payees payees,
-      boolean isTraced) {
+      boolean isTraced,
+      List<Long> triedGas) {
     var unpaid =
         checkTips(leg.block(), round.partners(), round.inbox(), leg.transactions(), executed);
     if (unpaid.isPresent()) {
@@ -412,7 +453,7 @@ public final class LegSimulator {
           CallResult.within(
               capacity, summary.gasUsed(), usedMailbox, summary.output(), each.logs()));
     }
-    return new SimulatedLeg(result, results, isTraced, LogsDigest.UNKNOWN, payees);
+    return new SimulatedLeg(result, results, isTraced, LogsDigest.UNKNOWN, payees, triedGas);
   }
 
   /**

@@ -15,13 +15,16 @@ import network.superblock.protocol.scp.SimulationResult;
  * @param traced whether the client traced the leg's calls, even if that was not requested
  * @param logs a hash of the leg's event logs, if it succeeded in the simulation of a bundle
  * @param payees the accounts that the leg pays, if it succeeded
+ * @param triedGas gas limits with which the unsigned calls have used the same gas as with ample
+ *     gas; empty if none were tried
  */
 public record SimulatedLeg(
     SimulationResult result,
     List<CallResult> transactions,
     boolean traced,
     LogsDigest logs,
-    Payees payees) {
+    Payees payees,
+    List<Long> triedGas) {
 
   /** The maximum bytes of return data and logs that a simulation reports for one leg. */
   public static final int RESULT_BYTES = 32 << 10;
@@ -62,6 +65,16 @@ public record SimulatedLeg(
     }
   }
 
+  /** Creates the result of a leg for which no gas limits were tried. */
+  public SimulatedLeg(
+      SimulationResult result,
+      List<CallResult> transactions,
+      boolean traced,
+      LogsDigest logs,
+      Payees payees) {
+    this(result, transactions, traced, logs, payees, List.of());
+  }
+
   /** Creates the result of a leg that pays nobody, and whose logs' hash is unknown. */
   public SimulatedLeg(SimulationResult result, List<CallResult> transactions, boolean traced) {
     this(result, transactions, traced, LogsDigest.UNKNOWN, Payees.NONE);
@@ -74,6 +87,7 @@ public record SimulatedLeg(
    */
   public SimulatedLeg {
     transactions = List.copyOf(transactions);
+    triedGas = List.copyOf(triedGas);
     var budget = new ResultBudget(RESULT_BYTES);
     for (var each : transactions) {
       if (!budget.take(each.returnData().size())

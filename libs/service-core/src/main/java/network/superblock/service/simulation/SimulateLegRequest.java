@@ -2,7 +2,6 @@ package network.superblock.service.simulation;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -65,28 +64,6 @@ public record SimulateLegRequest(
           gasLimit,
           body.authorizations());
     }
-
-    /**
-     * Returns whether this is a {@code transfer} or an {@code approve} of ERC-20, without ether.
-     */
-    private boolean isTokenCall() {
-      return to.isPresent()
-          && value.equals(Wei.ZERO)
-          && data.size() >= 68
-          && TOKEN_SELECTORS.contains(data.slice(0, 4));
-    }
-  }
-
-  private static final Set<Bytes> TOKEN_SELECTORS =
-      Set.of(Bytes.fromHex("a9059cbb"), Bytes.fromHex("095ea7b3"));
-
-  /**
-   * Counts the calls at a leg's start that only transfer or approve ERC-20 tokens for the calls
-   * after them. The leg's last call never counts.
-   */
-  public static int countLeadingTokenCalls(List<Call> calls) {
-    return (int)
-        calls.stream().limit(Math.max(0, calls.size() - 1)).takeWhile(Call::isTokenCall).count();
   }
 
   /** The JSON-RPC method through which the queue simulates a leg on a sequencer. */

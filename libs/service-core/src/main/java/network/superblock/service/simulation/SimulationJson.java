@@ -145,7 +145,7 @@ public final class SimulationJson {
    * @throws IllegalArgumentException if it is malformed, or does not match the request
    */
   public static Optional<List<SimulatedLeg>> bundleResponse(JsonNode json, BundleRound round) {
-    json.path("legs").forEach(SimulationJson::defaultPayees);
+    json.path("legs").forEach(SimulationJson::addDefaults);
     var response = read(json, BundleResponse.class);
     if (response.refused()) {
       return Optional.empty();
@@ -191,14 +191,15 @@ public final class SimulationJson {
    * @throws IllegalArgumentException if it is malformed
    */
   public static SimulatedLeg response(JsonNode json) {
-    defaultPayees(json);
+    addDefaults(json);
     return read(json, SimulatedLeg.class);
   }
 
-  /** Completes the result of a sequencer whose release does not report payees. */
-  private static void defaultPayees(JsonNode leg) {
-    if (leg instanceof ObjectNode fields && !fields.has("payees")) {
-      fields.set("payees", JSON.valueToTree(Payees.NONE));
+  /** Completes the result of a sequencer whose release does not report payees or tried gas. */
+  private static void addDefaults(JsonNode leg) {
+    if (leg instanceof ObjectNode fields) {
+      fields.putIfAbsent("payees", JSON.valueToTree(Payees.NONE));
+      fields.putIfAbsent("triedGas", JSON.createArrayNode());
     }
   }
 
