@@ -63,6 +63,8 @@ gateway:
 spring.config.activate.on-profile: relayer-service
 relayer:
   network: http://console:8080
+  queue: http://xt-queue-service:8080
+  sequencers: { 77777: "http://sequencer-a:8080", 88888: "http://sequencer-b:8080" }
   api-key: relayer # On a devnet every key has every role.
   mailbox: "0x04a2a0c8742c2d203c2c7610391e9051febcd854"
   chains: [77777, 88888]

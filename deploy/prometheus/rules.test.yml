@@ -615,6 +615,23 @@ tests:
               summary: An account will run out of ETH within three days.
               action: Send ETH to the address in the label.
               runbook: docs/operators/alerts.md#balancelow
+  - name: a refund on one rollup is late and then sent, and one on another is on time
+    interval: 1m
+    input_series:
+      - { series: 'superblock_relayer_overdue_seconds{chain="1"}', values: '0+60x7 0' }
+      - { series: 'superblock_relayer_overdue_seconds{chain="2"}', values: '0 3 0x7' }
+    alert_rule_test:
+      - { eval_time: 5m, alertname: RefundOverdue, exp_alerts: [] }
+      - eval_time: 6m
+        alertname: RefundOverdue
+        exp_alerts:
+          - exp_labels: { severity: warn, chain: "1" }
+            exp_annotations:
+              summary: An on-chain order is still in escrow five minutes after its deadline.
+              action: The relayer's log names the order, and why it cannot refund it.
+              runbook: docs/operators/alerts.md#refundoverdue
+      - { eval_time: 8m, alertname: RefundOverdue, exp_alerts: [] }
+
   - name: the relayer's ether runs out on one rollup, is refilled on another, and just suffices on a third
     interval: 1m
     input_series:

@@ -354,6 +354,13 @@ groups:
           summary: A relayer account can pay for fewer than 20 orders on a rollup, or its balance is unknown.
           action: Send ETH to the address in the label. If there is no address, check the relayer's log.
           runbook: docs/operators/alerts.md#relayerfundslow
+      - alert: RefundOverdue
+        expr: max by (chain) (superblock_relayer_overdue_seconds) > 300
+        labels: { severity: warn }
+        annotations:
+          summary: An on-chain order is still in escrow five minutes after its deadline.
+          action: The relayer's log names the order, and why it cannot refund it.
+          runbook: docs/operators/alerts.md#refundoverdue
   - name: superblock-audit
     rules:
       - alert: AuditFinding

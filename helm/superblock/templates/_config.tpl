@@ -87,7 +87,21 @@ spring:
 gateway: { identity-file: /var/lib/superblock/identity.key }
 {{- end }}
 {{- if eq $name "relayer-service" | and (hasKey .all "console") }}
-relayer: { network: "{{ include "superblock.url" (list .root "console") }}" }
+relayer:
+  network: {{ include "superblock.url" (list .root "console") }}
+  {{- /* Services of this release are called without the console, unless the relayer serves another network. */}}
+  {{- if not (dig "relayer" "network" "" .service.config) }}
+  {{- if hasKey .all "xt-queue-service" }}
+  queue: {{ include "superblock.url" (list .root "xt-queue-service") }}
+  {{- end }}
+  {{- $sequencers := dict }}
+  {{- range $other, $it := .all }}{{ if $it.chain }}
+    {{- $_ := set $sequencers $it.chain (include "superblock.url" (list $.root $other)) }}
+  {{- end }}{{ end }}
+  {{- with $sequencers }}
+  sequencers: {{ toJson . }}
+  {{- end }}
+  {{- end }}
 {{- end }}
 {{- $verifiers := dict }}
 {{- if eq $name "block-store-service" }}{{ range $chain, $rollup := $values.rollups }}

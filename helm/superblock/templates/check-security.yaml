@@ -58,6 +58,10 @@
   {{- $publisher := dig "superblock" "sequencer" "publisher" "" .config }}
   {{- $_ := set $http (print "superblock.sequencer.publisher of " $name) $publisher }}
   {{- $_ := set $http (print "relayer.network of " $name) (dig "relayer" "network" "" .config) }}
+  {{- $_ := set $http (print "relayer.queue of " $name) (dig "relayer" "queue" "" .config) }}
+  {{- range $chain, $url := dig "relayer" "sequencers" dict .config }}
+    {{- $_ := set $http (printf "relayer.sequencers.%s of %s" $chain $name) $url }}
+  {{- end }}
   {{- $postgres := dig "superblock" "postgres" "url" "" .config }}
   {{- $isVerified := regexMatch `[?&](?i:sslmode)=verify-(full|ca)(&|$)` $postgres }}
   {{- if and (include "superblock.leavesCluster" $postgres) (not $isVerified) (not $insecure.unverifiedPostgres) }}

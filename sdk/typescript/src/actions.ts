@@ -3,11 +3,13 @@ import { getRemoteAccount } from './account.js';
 import { type OpenOrderReference, waitForOpenOrder } from './escrow.js';
 import type { CommittedOrder } from './executed.js';
 import { type CommittedXt, type WaitOptions, type WatchXtParameters, waitForXt, watchXt } from './follow.js';
+import { type GetOrdersParameters, type GetXtsParameters, type Page, getOrders, getXts } from './history.js';
 import type { TimeoutOptions } from './http.js';
 import * as check from './input.js';
 import { type MigrateParameters, migrateWrapper } from './migrate.js';
 import { type Network, versionOf } from './network.js';
 import { type OpenOptions, type OpenOrder, type RefundOptions, buildOpenOrder } from './open.js';
+import type { Schemas } from './openapi.js';
 import { type SentOrder, type SignedOrder, sendOrder, signOrder, waitForOrder } from './order.js';
 import { type PendingOrder, getPendingOrders } from './pending.js';
 import { type OrderQuote, quoteOrder } from './quote.js';
@@ -263,14 +265,33 @@ export type SuperblockActions = {
 
   /**
    * Waits until the rollup shows an on-chain order as filled, and its xT has reached the status `until`. It throws
-   * `OrderRefundedError` if the order was refunded instead, and `OrderNotOpenedError` if the transaction has not opened
-   * it. Pass the result of `buildOpenOrder`, a transaction's `hash`, or both.
+   * `OrderRefundedError` if the order was refunded instead, `OrderStuckError` if nobody refunds it, and
+   * `OrderNotOpenedError` if the transaction has not opened it. Pass the result of `buildOpenOrder`, a transaction's
+   * `hash`, or both.
    *
    * @returns the xT that has committed, and the app's return data.
    * @example
    * const { xtId, returned } = await client.waitForOpenOrder({ ...order, hash });
    */
   waitForOpenOrder(parameters: OpenOrderReference & WaitOptions): Promise<CommittedOrder & { orderId: Hash }>;
+
+  /**
+   * Lists a user's signed and on-chain orders as the relayer reports them, with their amounts, fees and refunds.
+   *
+   * @returns one page of orders, newest first.
+   * @example
+   * const { items, next } = await client.getOrders({ limit: 20 });
+   */
+  getOrders(parameters?: GetOrdersParameters): Promise<Page<Schemas['OrderReport']>>;
+
+  /**
+   * Lists the xTs that an account has sent or that have paid it. A page may be short although `next` is present.
+   *
+   * @returns one page of xTs, newest first.
+   * @example
+   * const { items, next } = await client.getXts({ since: new Date('2027-01-01') });
+   */
+  getXts(parameters?: GetXtsParameters): Promise<Page<Schemas['XtReport']>>;
 };
 
 /**
@@ -310,5 +331,7 @@ export function superblockActions(network: Network) {
     buildOpenOrder: (parameters) =>
       buildOpenOrder(client, network, parameters as OrderParameters).catch(throwPrintable),
     waitForOpenOrder: (parameters) => waitForOpenOrder(client, network, parameters).catch(throwPrintable),
+    getOrders: (parameters) => getOrders(client, network, parameters).catch(throwPrintable),
+    getXts: (parameters) => getXts(client, network, parameters).catch(throwPrintable),
   });
 }

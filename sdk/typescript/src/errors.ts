@@ -1,5 +1,5 @@
 import {
-  type Abi, BaseError, type Hash, type Hex, decodeErrorResult, parseAbi, stringify, toFunctionSelector,
+  type Abi, type Address, BaseError, type Hash, type Hex, decodeErrorResult, parseAbi, stringify, toFunctionSelector,
 } from 'viem';
 import type { XtStatus } from './follow.js';
 import {
@@ -125,12 +125,39 @@ export class OrderRefundedError extends BaseError {
 
   constructor({ orderId, reason, revertData }: { orderId: Hash; reason?: string; revertData?: Hex }, abi: Abi = []) {
     const decoded = revertData && decode(revertData, abi);
-    const why = (decoded?.words ?? reason)?.replace(/\.$/, '');
+    // A bare revert says less than the relayer, whose reason names the call of a route.
+    const words = decoded?.errorName === 'FailedCall' ? undefined : decoded?.words;
+    const why = (words ?? reason ?? decoded?.words)?.replace(/\.$/, '');
     super(printable(`The order has not run, and was refunded.${why ? ` The relayer's reason: ${why}.` : ''}`),
-      documented('OrderRefundedError'));
+      documented('OrderRefundedError', words && reason ? [printable(reason)] : []));
     this.orderId = orderId;
     this.reason = reason;
     this.revert = decoded && { errorName: decoded.errorName, args: decoded.args };
+  }
+}
+
+/** An on-chain order has not run by its deadline, and its input is still in escrow. The order stays pending. */
+export class OrderStuckError extends BaseError {
+  readonly orderId: Hash;
+  /** Why the order has not run, if the relayer says so. */
+  readonly reason?: string;
+  /** Why the relayer cannot refund it, if it says so. */
+  readonly refundProblem?: string;
+  /** The calls with which the order's user takes the whole input back, without a fee. */
+  readonly calls: { to: Address; data: Hex }[];
+  /** Returns such calls for another receiver, if the user cannot receive the input. */
+  readonly callsTo: (receiver: Address) => { to: Address; data: Hex }[];
+
+  constructor(facts: Pick<OrderStuckError, 'orderId' | 'reason' | 'refundProblem' | 'calls' | 'callsTo'>) {
+    const why = facts.refundProblem ? ` The relayer says: ${facts.refundProblem.replace(/\.$/, '')}.` : '';
+    super(printable(`The order has not run, and nobody has refunded it.${why}`), documented('OrderStuckError', [
+      "To take the funds back, send `calls` or `callsTo(receiver)` from the order's account.",
+    ]));
+    this.orderId = facts.orderId;
+    this.reason = facts.reason;
+    this.refundProblem = facts.refundProblem;
+    this.calls = facts.calls;
+    this.callsTo = facts.callsTo;
   }
 }
 

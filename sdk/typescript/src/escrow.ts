@@ -1,14 +1,16 @@
 // Follows an on-chain order. Its rollup says whether it is open, filled or refunded, and the relayer only gives hints.
 import {
-  type Address, BaseError, type Client, type Hash, type PublicClient, getAbiItem, isHash, isHex, toFunctionSelector,
+  type Address, BaseError, type Client, type Hash, type PublicClient, encodeFunctionData, getAbiItem,
+  toFunctionSelector,
 } from 'viem';
 import {
-  BadResponseError, InvalidInputError, OrderNotOpenedError, OrderRefundedError, XtBrokenError,
+  BadResponseError, InvalidInputError, OrderNotOpenedError, OrderRefundedError, OrderStuckError, XtBrokenError,
 } from './errors.js';
 import { type Execution, isSame, returnedBy, returnedIn } from './executed.js';
 import { type WaitOptions, checkWaitOptions, legsOf, waitForXt } from './follow.js';
 import { ordersAbi } from './generated.js';
-import { isTemporary, limited, relayerOf, requestOnce } from './http.js';
+import { Hints } from './hints.js';
+import { isTemporary, limited, requestOnce } from './http.js';
 import * as check from './input.js';
 import { type Network, rollupClient } from './network.js';
 import { isNonceUsed } from './nonce.js';
@@ -21,13 +23,10 @@ import { FIRST_WITH_ESCROW } from './terms.js';
 import { type Contracts, allVersions, isDeployed, requireDeployed } from './versions.js';
 import { abortable, absent, isOutage } from './wallet.js';
 
-/** The pause between two looks at the order. It grows with the wait, because a refund takes until the deadline. */
-const FIRST_PAUSE_MILLIS = 250;
-const LONGEST_PAUSE_MILLIS = 4000;
-/** How long the relayer may take for a hint, before the wait looks at the rollup again. */
-const HINT_MILLIS = 3000;
 /** How long after a fill's block the network may still lack the report of its xT. */
 const REPORT_SECONDS = 60n;
+/** How long after its deadline an order may wait for a refund, if the relayer names no problem. */
+const REFUND_SECONDS = 300;
 
 const STATUSES = ['None', 'Open', 'Filled', 'Refunded'] as const;
 
@@ -47,7 +46,7 @@ export type OpenOrderReference = {
 };
 
 type WaitParameters = OpenOrderReference & Partial<OpenOrder> & WaitOptions;
-type Escrow = { status: (typeof STATUSES)[number]; execution: Execution };
+type Escrow = { status: (typeof STATUSES)[number]; execution: Execution; deadline: number };
 
 export async function waitForOpenOrder(client: Client, network: Network, parameters: WaitParameters) {
   checkReference(parameters);
@@ -66,6 +65,7 @@ export async function waitForOpenOrder(client: Client, network: Network, paramet
   const opening = hash && new Opening(rollup, versions.map(({ orders }) => orders), hash, { orderId, user });
   const unrelated = new Set<Hash>();
   let owner = user;
+  const hints = new Hints(network);
 
   /** Returns the order's escrow once it exists. Throws if it will never exist. */
   async function opened(): Promise<Escrow | undefined> {
@@ -93,7 +93,7 @@ export async function waitForOpenOrder(client: Client, network: Network, paramet
     const { status } = escrow;
     let { execution } = escrow;
     owner = execution.user;
-    const hint = await hintFor(network, orderId, signal);
+    const hint = await hints.of(orderId, signal);
     if (status === 'Refunded') throw new OrderRefundedError({ orderId, ...hint }, abi);
     const firstToRun = async (candidates: Hash[]) => {
       for (const id of candidates.filter((it) => !unrelated.has(it))) {
@@ -103,7 +103,7 @@ export async function waitForOpenOrder(client: Client, network: Network, paramet
     };
     xtId = hint.xtId && await firstToRun([hint.xtId]).catch(() => undefined);
     if (status === 'Open') {
-      if (!xtId) return undefined;
+      if (!xtId) return requireRefundable(rollup, orderId, escrow, hint);
       // The hint only saves time, and reveals a broken xT. Only the escrow proves that the order has run.
       await waitForXt(network, { xtId, abi, signal });
       if ((await escrowOf(network, chainId, versions, orderId))?.status !== 'Filled') return undefined;
@@ -127,20 +127,34 @@ export async function waitForOpenOrder(client: Client, network: Network, paramet
   }
 
   const follow = async (signal: AbortSignal) => {
-    for (const began = performance.now(); ;) {
+    for (;;) {
       const committed = await abortable(() => look(signal), signal).catch(unlessTemporary);
       if (committed) return committed;
-      const pause = Math.min(FIRST_PAUSE_MILLIS + (performance.now() - began) / 20, LONGEST_PAUSE_MILLIS);
-      await new Promise((resume) => setTimeout(resume, pause));
+      await hints.pause();
     }
   };
   const end = () => orderId && owner && forget(network, { chainId, user: owner, orderId });
-  const committed = await limited(parameters, follow).catch((error) => {
+  const committed = await limited(parameters, follow).finally(() => hints.stop()).catch((error) => {
     if (ENDINGS.some((type) => error instanceof type)) end();
     throw about(error, { xtId, orderId });
   });
   end();
   return committed;
+}
+
+/** Throws if an open order's deadline has passed, and no relayer is about to refund it. */
+async function requireRefundable(
+  rollup: PublicClient,
+  orderId: Hash,
+  { deadline, execution: { user, spender } }: Escrow,
+  { reason, refundProblem }: { reason?: string; refundProblem?: string },
+): Promise<undefined> {
+  const { timestamp } = await rollup.getBlock();
+  if (timestamp <= deadline + (refundProblem ? 0 : REFUND_SECONDS)) return undefined;
+  const callsTo = (to: Address) => [
+    { to: spender, data: encodeFunctionData({ abi: ordersAbi, functionName: 'refund', args: [orderId, to] }) },
+  ];
+  throw new OrderStuckError({ orderId, reason, refundProblem, calls: callsTo(user), callsTo });
 }
 
 function isWhole(order: Partial<OpenOrder>): order is OpenOrder {
@@ -162,25 +176,14 @@ async function escrowOf(network: Network, chainId: number, versions: Contracts[]
   const deployed = await Promise.all(versions.map((contracts) => isDeployed(network, chainId, contracts)));
   if (!deployed.includes(true)) await requireDeployed(network, [chainId], versions[versions.length - 1]);
   for (const { orders } of versions.filter((_, index) => deployed[index])) {
-    const [user, , code] = await rollupClient(network, chainId).readContract({
+    const [user, deadline, code] = await rollupClient(network, chainId).readContract({
       address: orders, abi: ordersAbi, functionName: 'escrows', args: [orderId],
     });
     const status = STATUSES[code];
-    if (status !== 'None') return { status, execution: { chainId, user, nonce: BigInt(orderId), spender: orders } };
+    const execution = { chainId, user, nonce: BigInt(orderId), spender: orders };
+    if (status !== 'None') return { status, execution, deadline };
   }
   return undefined;
-}
-
-/** Asks the relayer which xT has run the order, or why none has. The relayer may be down, or may lie. */
-async function hintFor(network: Network, orderId: Hash, signal: AbortSignal) {
-  const ask = (limit: AbortSignal) => requestOnce(relayerOf(network), `orders/${orderId}`, undefined, limit);
-  const report = await limited({ timeout: HINT_MILLIS, signal }, ask).catch(() => undefined);
-  const { status, xtId, reason, revertData } = report ?? {};
-  return {
-    xtId: status === 'FILLED' && typeof xtId === 'string' && isHash(xtId) ? xtId : undefined,
-    reason: typeof reason === 'string' ? reason : undefined,
-    revertData: isHex(revertData) ? revertData : undefined,
-  };
 }
 
 /**

@@ -148,7 +148,7 @@ async function* states(network: Network, xtId: Hash, signal: AbortSignal): Async
       if (newest > seen) yield xt;
       seen = Math.max(seen, newest);
       if (isFinal(xt)) return;
-      for await (const event of events(network, xtId, signal)) {
+      for await (const event of events(network, `xts/${xtId}`, signal)) {
         if (event.id <= seen) continue;
         seen = event.id;
         backOff = new BackOff();

@@ -38,7 +38,8 @@ type Operations = { [path in Posted]: paths[`/api/v1/${path}`]['post'] } & {
   reserves: paths['/api/v1/reserves']['get'];
   rollups: paths['/api/v1/rollups']['get'];
   [path: `orders/${Hash}`]: paths['/api/v1/orders/{orderId}']['get'];
-  [path: `xts?hash=${Hash}`]: paths['/api/v1/xts']['get'];
+  [path: `orders?${string}`]: paths['/api/v1/orders']['get'];
+  [path: `xts?${'hash' | 'limit'}=${string}`]: paths['/api/v1/xts']['get'];
   [path: `xts/${Hash}`]: paths['/api/v1/xts/{xtId}']['get'];
 };
 
@@ -88,14 +89,18 @@ function timedOut(server: Server): Error {
   return new RequestFailedError(`${server.url} did not respond in time.`, {});
 }
 
-/** Yields each event of an xT until the server ends the stream. Fails on an idle timeout. */
-export async function* events(server: Server, xtId: Hash, signal: AbortSignal): AsyncGenerator<Schemas['EventReport']> {
+/** Yields each event of an xT or an order until the server ends the stream. Fails on an idle timeout. */
+export async function* events<event = Schemas['EventReport']>(
+  server: Server,
+  subject: `${'xts' | 'orders'}/${Hash}`,
+  signal: AbortSignal,
+): AsyncGenerator<event> {
   const idle = new AbortController();
   const watch = () => setTimeout(() => idle.abort(), IDLE_MILLIS);
   let timer = watch();
   let rest = '';
   try {
-    const response = await open(server, `xts/${xtId}/events`, undefined, AbortSignal.any([signal, idle.signal]));
+    const response = await open(server, `${subject}/events`, undefined, AbortSignal.any([signal, idle.signal]));
     for await (const chunk of chunks(response)) {
       clearTimeout(timer);
       timer = watch();

@@ -3,8 +3,8 @@ export { type AmountRules, type ParsedAmount, parseAmount } from './amount.js';
 export { type Binding, type XtTransaction, bindingHash } from './binding.js';
 export {
   BadResponseError, InvalidInputError, NoReserveError, NonceUsedError, OrderNotOpenedError, OrderRefundedError,
-  OrderRefusedError, type Reason, RequestFailedError, type Revert, UnsafeAloneError, VersionError, WaitTimeoutError,
-  WalletError, XtBrokenError, XtFailedError,
+  OrderRefusedError, OrderStuckError, type Reason, RequestFailedError, type Revert, UnsafeAloneError, VersionError,
+  WaitTimeoutError, WalletError, XtBrokenError, XtFailedError,
 } from './errors.js';
 export type { OpenOrderReference } from './escrow.js';
 export type { CommittedOrder } from './executed.js';
@@ -14,6 +14,7 @@ export type {
 export {
   adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, reserveAbi, routerAbi,
 } from './generated.js';
+export type { GetOrdersParameters, GetXtsParameters, Page, PageOptions } from './history.js';
 export type { TimeoutOptions } from './http.js';
 export type { MigrateParameters } from './migrate.js';
 export {

@@ -9,7 +9,7 @@ test('each error links to its own section of the handbook', () => {
     new sdk.UnsafeAloneError([]), new sdk.WalletError('timeout', ''), new sdk.WaitTimeoutError(),
     new sdk.XtBrokenError({}), new sdk.InvalidInputError('to', ''), new sdk.NonceUsedError(),
     new sdk.OrderRefundedError({}), new sdk.OrderNotOpenedError('expired', ''), new sdk.VersionError('', 2),
-    new sdk.NoReserveError(''), new sdk.OrderRefusedError(new sdk.XtFailedError({}), 0),
+    new sdk.NoReserveError(''), new sdk.OrderRefusedError(new sdk.XtFailedError({}), 0), new sdk.OrderStuckError({}),
   ];
   assert.deepEqual(errors.map(({ name }) => name).sort(), Object.keys(sdk).filter((name) => name.endsWith('Error')));
   for (const { name, message } of errors) {

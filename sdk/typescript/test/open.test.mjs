@@ -9,7 +9,7 @@ import {
 import { bridgeAbi, superblockActions } from '../dist/index.js';
 import { a, abi, b, deployVersion, forwardTo, install, newKey, send, sender, write } from './anvil.mjs';
 import {
-  A, B, abi as shopAbi, account, addresses, app, id, problem, seatTaken, start, webStorage,
+  A, B, abi as shopAbi, account, addresses, app, id, problem, seatTaken, start, stream, webStorage,
 } from './network.mjs';
 
 const { address: me } = account;
@@ -239,6 +239,45 @@ test("a refund ends the wait, after an outage of the rollup, and with the relaye
   await assert.rejects(client.waitForOpenOrder({ ...order, hash }), {
     name: 'OrderRefundedError', orderId: order.orderId, reason: 'it fails', shortMessage: /seat taken/,
   });
+});
+
+test('an order that nobody refunds ends the wait with the calls that recover it', async (t) => {
+  const { client, routes, build } = await connect(t);
+  const [frozen, forgotten] = [await build(), await build()];
+  await open(frozen);
+  await open(forgotten);
+  routes[`orders/${frozen.orderId}`] = () => ({ status: 'OPEN', refundProblem: 'The user is frozen.' });
+  await assert.rejects(client.waitForOpenOrder({ ...frozen, timeout: 300 }), { name: 'WaitTimeoutError' });
+
+  await expire(forgotten);
+  const stuck = await client.waitForOpenOrder(frozen).catch((error) => error);
+  assert.deepEqual([stuck.name, stuck.orderId], ['OrderStuckError', frozen.orderId]);
+  assert.match(stuck.shortMessage, /is frozen/);
+  await assert.rejects(client.waitForOpenOrder({ ...forgotten, timeout: 300 }), { name: 'WaitTimeoutError' });
+  await expire({ fillDeadline: forgotten.fillDeadline + 300 });
+  await assert.rejects(client.waitForOpenOrder(forgotten), { name: 'OrderStuckError', refundProblem: undefined });
+  assert.equal(client.getPendingOrders().length, 2);
+
+  const receiver = newKey().address;
+  await open({ calls: stuck.callsTo(receiver) });
+  assert.equal(await a.getBalance({ address: receiver }), 105n);
+  await assert.rejects(client.waitForOpenOrder(frozen), { name: 'OrderRefundedError' });
+});
+
+test("a wait takes the relayer's reports from one stream", async (t) => {
+  const { client, routes, build, fill, sentTo } = await connect(t);
+  const order = await build();
+  await open(order);
+  let events;
+  routes[`orders/${order.orderId}/events`] = () => (response) => stream([{ status: 'OPEN' }])(events = response);
+
+  const waiting = client.waitForOpenOrder(order);
+  await until(() => events);
+  await fill(order);
+  stream([{ status: 'FILLED', xtId: id(1) }])(events);
+
+  assert.equal((await waiting).xtId, id(1));
+  assert.equal(sentTo(`orders/${order.orderId}/events`).length, 1);
 });
 
 test("among a bundle's orders, the user or the ID selects one", async (t) => {

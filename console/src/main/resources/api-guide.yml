@@ -87,7 +87,9 @@ apps:
         fee: "10"
       signature: *signature
     response: {xtId: *xt}
+  relayer.orders: {tag: *orders}
   relayer.order: {tag: *orders}
+  relayer.orderEvents: {tag: *orders}
   slots.rollups: {tag: *rollups}
   console.reserves: {tag: *rollups}
   sequencer.call:

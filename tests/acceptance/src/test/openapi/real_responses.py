@@ -71,7 +71,7 @@ def run(xt, until):
     return ask("/api/v1/xts/{xtId}").json()
 
 
-streams = [follow(path) for path in document["paths"] if path.endswith("/events") and "{xtId}" not in path]
+streams = [follow(path) for path in document["paths"] if path.endswith("/events") and "Id}" not in path]
 try:
     ask("/api/v1/admission/pause", "post")
 finally:
@@ -107,6 +107,8 @@ for resource, field in ("commitments", "hash"), ("txlists", "rawTxListHash"):
 ask("/api/v1/relayer/transactions/{hash}", status=404)
 known["orderId"] = known["hash"]
 ask("/api/v1/orders/{orderId}", status=404)
+follow("/api/v1/orders/{orderId}/events")
+known["user"] = known["signer"]
 
 known["id"] = str(report["superblock"])
 for path, item in document["paths"].items():

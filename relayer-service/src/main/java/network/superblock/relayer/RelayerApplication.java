@@ -1,6 +1,9 @@
 package network.superblock.relayer;
 
+import static java.util.Objects.requireNonNullElse;
+
 import network.superblock.client.SuperblockClient;
+import network.superblock.relayer.domain.terms.Terms;
 import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.service.security.AccessRule;
 import network.superblock.service.security.AccessRules;
@@ -34,8 +37,14 @@ public class RelayerApplication {
   }
 
   @Bean
-  SuperblockClient network(RelayerProperties settings) {
-    var client = new SuperblockClient(settings.network()).withMaxResponseBytes(MAX_RESPONSE_BYTES);
+  Terms terms(RelayerProperties settings, SponsorProperties sponsor) {
+    return settings.terms(sponsor);
+  }
+
+  @Bean
+  SuperblockClient queue(RelayerProperties settings) {
+    var url = requireNonNullElse(settings.queue(), settings.network());
+    var client = new SuperblockClient(url).withMaxResponseBytes(MAX_RESPONSE_BYTES);
     var key = settings.apiKey();
     return key == null || key.isBlank() ? client : client.withApiKey(key.strip());
   }

@@ -1,5 +1,7 @@
 package network.superblock.relayer;
 
+import static java.util.stream.Collectors.toMap;
+
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.NotNull;
@@ -9,10 +11,12 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import network.superblock.api.ApiLimits;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.relayer.domain.terms.Terms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -22,6 +26,9 @@ import org.springframework.validation.annotation.Validated;
  * The relayer's settings.
  *
  * @param network the network's base URL
+ * @param queue the URL of xt-queue-service, to call it without the console
+ * @param sequencers the URL of each sequencer that the relayer calls without the console, by chain
+ *     ID. They never get the API key
  * @param apiKey needed if the network's submission is not public
  * @param mailbox the network's mailbox, from which the addresses of the router and Orders follow
  * @param keys private keys in hex; each pays for one xT at a time, on all of {@code chains}. The
@@ -31,12 +38,14 @@ import org.springframework.validation.annotation.Validated;
  * @param fees the tokens that the relayer accepts besides ether
  * @param otherTokensFree whether it relays orders in all other tokens free of charge
  * @param maxCost the most wei that the gas and L1 fees of one order may cost, on all rollups
- *     together. It is also each rollup's hourly budget for refunds that do not pay for themselves
+ *     together. It is also the hourly limit of each of a rollup's budgets for refunds
  */
 @Validated
 @ConfigurationProperties("relayer")
 public record RelayerProperties(
     @NotNull URI network,
+    @Nullable URI queue,
+    @DefaultValue Map<Long, URI> sequencers,
     @Nullable String apiKey,
     @NotNull Address mailbox,
     @NotEmpty List<String> keys,
@@ -69,18 +78,17 @@ public record RelayerProperties(
   public record Fee(
       @Positive long chain, @NotNull Address token, @NotNull @PositiveOrZero BigInteger perEther) {}
 
-  /** Returns the token units that the relayer charges per ether of gas; empty if not accepted. */
-  Optional<BigInteger> rateOf(ChainId chain, Address token) {
-    return fees.stream()
-        .filter(fee -> fee.chain == chain.value() && fee.token.equals(token))
-        .map(Fee::perEther)
-        .findFirst()
-        .or(() -> Optional.of(OrderCost.ETHER).filter(_ -> token.equals(Address.ZERO)))
-        .or(() -> otherTokensFree ? Optional.of(BigInteger.ZERO) : Optional.empty());
-  }
-
-  List<SigningKey> signingKeys() {
-    return keys.stream().map(SigningKey::fromHex).toList();
+  /** Returns the terms that these settings and the sponsor's state. */
+  public Terms terms(SponsorProperties sponsor) {
+    return new Terms(
+        chains.stream().map(ChainId::new).distinct().toList(),
+        feeRecipient,
+        fees.stream()
+            .collect(toMap(it -> new Terms.Token(new ChainId(it.chain), it.token), Fee::perEther)),
+        otherTokensFree,
+        new Wei(maxCost),
+        new Wei(sponsor.hourlyBudget()),
+        ApiLimits.MIN_ORDER_LIFETIME);
   }
 
   /** Describes the relayer's settings without revealing its private keys or API key. */

@@ -31,7 +31,7 @@ public record SponsorProperties(
     @DefaultValue("false") boolean anyContract,
     @Nullable @Positive Long maxRemoteGas) {
 
-  boolean covers(Optional<Address> to, Address mailbox) {
+  public boolean covers(Optional<Address> to, Address mailbox) {
     return hourlyBudget.signum() > 0
         && (anyContract || to.filter(it -> isListed(it, mailbox)).isPresent());
   }

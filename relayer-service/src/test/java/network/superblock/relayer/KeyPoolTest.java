@@ -2,12 +2,11 @@ package network.superblock.relayer;
 
 import static network.superblock.relayer.Samples.address;
 import static network.superblock.relayer.Samples.key;
-import static network.superblock.relayer.Samples.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.math.BigInteger;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -15,12 +14,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.protocol.XtId;
-import network.superblock.relayer.KeyPool.Borrower;
-import network.superblock.relayer.domain.Relay;
+import network.superblock.relayer.domain.keys.KeyPool;
+import network.superblock.relayer.domain.keys.KeyPool.Borrower;
+import network.superblock.relayer.keys.SigningKeys;
 import org.junit.jupiter.api.Test;
 
 class KeyPoolTest {
@@ -36,11 +34,9 @@ class KeyPoolTest {
 
   /** Has eight keys for xTs, and one for refunds. */
   private final KeyPool ofEight =
-      poolWith(
-          settings(
-              List.of(Samples.A, Samples.B, C),
-              false,
-              IntStream.rangeClosed(1, 9).mapToObj(Samples::key).toArray(String[]::new)));
+      poolOn(
+          List.of(Samples.A, Samples.B, C),
+          IntStream.rangeClosed(1, 9).mapToObj(Samples::key).toList());
 
   private final KeyPool pool = poolOf(key(1), key(2), key(3));
 
@@ -51,33 +47,31 @@ class KeyPoolTest {
 
   @Test
   void aSmallPoolSharesItsLastKeyBetweenXtsAndRefunds() {
-    assertThat(pool.takeForRefunds(Samples.A).map(SigningKey::address)).contains(THIRD);
-    assertThat(pool.takeForRefunds(Samples.B)).isPresent();
+    assertThat(pool.takeForRefunds(Samples.A)).isTrue();
+    assertThat(pool.takeForRefunds(Samples.B)).isTrue();
     pool.endRefunds(Samples.A);
     assertThat(takeAll()).containsExactly(FIRST, SECOND);
 
     pool.endRefunds(Samples.B);
     assertThat(takeAll()).containsExactly(THIRD);
-    assertThat(pool.takeForRefunds(Samples.A)).isEmpty();
+    assertThat(pool.takeForRefunds(Samples.A)).isFalse();
   }
 
   @Test
   void xtsThatHoldEveryOtherKeyOfALargerPoolDoNotHoldUpRefunds() {
     var ofFour = poolOf(key(1), key(2), key(3), key(4));
 
-    assertThat(
-            Stream.of("a", "b", "c", "d")
-                .flatMap(it -> ofFour.take(new Borrower(Relay.Kind.ORDER, it), AB).stream()))
+    assertThat(Stream.of("a", "b", "c", "d").flatMap(it -> ofFour.take(orders(it), AB).stream()))
         .hasSize(3);
-    assertThat(ofFour.takeForRefunds(Samples.A)).isPresent();
+    assertThat(ofFour.takeForRefunds(Samples.A)).isTrue();
   }
 
   @Test
   void oneCallerLeavesKeysForOthers() {
-    pool.keep(carriedBy(FIRST, "hog", AB));
+    pool.keep(FIRST, orders("hog"), AB.keySet());
 
-    assertThat(pool.take(new Borrower(Relay.Kind.ORDER, "hog"), AB)).isPresent();
-    assertThat(pool.take(new Borrower(Relay.Kind.ORDER, "hog"), AB)).isEmpty();
+    assertThat(pool.take(orders("hog"), AB)).isPresent();
+    assertThat(pool.take(orders("hog"), AB)).isEmpty();
     assertThat(takeAll()).containsExactly(THIRD);
   }
 
@@ -99,39 +93,38 @@ class KeyPoolTest {
   @Test
   void sponsoredTxsOfManyCallersLeaveKeysForOrders() {
     assertThat(
-            Stream.of("a", "b", "c")
-                .flatMap(it -> pool.take(new Borrower(Relay.Kind.SPONSORED, it), AB).stream()))
+            Stream.of("a", "b", "c").flatMap(it -> pool.take(new Borrower(it, true), AB).stream()))
         .hasSize(2);
     assertThat(takeAll()).containsExactly(THIRD);
   }
 
   @Test
   void aKeyThatComesBackUnusedIsTheFirstChoiceAgain() {
-    pool.giveBack(pool.take(new Borrower(Relay.Kind.ORDER, "any"), AB).orElseThrow());
+    pool.giveBack(pool.take(orders("any"), AB).orElseThrow());
 
     assertThat(takeAll()).containsExactly(FIRST, SECOND, THIRD);
   }
 
   @Test
   void oneCallerGetsHalfOfTheSponsorsKeys() {
-    var hog = new Borrower(Relay.Kind.SPONSORED, "hog");
+    var hog = new Borrower("hog", true);
 
     assertThat(IntStream.range(0, 8).filter(_ -> ofEight.take(hog, AB).isPresent())).hasSize(2);
-    assertThat(ofEight.take(new Borrower(Relay.Kind.SPONSORED, "other"), AB)).isPresent();
+    assertThat(ofEight.take(new Borrower("other", true), AB)).isPresent();
   }
 
   @Test
   void aKeyWhoseXtHasEndedGoesLastButTheListKeepsItsOrder() {
-    pool.keep(carriedBy(FIRST, "any", AB));
+    pool.keep(FIRST, orders("any"), AB.keySet());
     pool.useLast(FIRST);
 
     assertThat(takeAll()).containsExactly(SECOND, THIRD, FIRST);
-    assertThat(pool.addresses()).containsExactly(FIRST, SECOND, THIRD);
+    assertThat(pool.balances().keys()).containsExactly(FIRST, SECOND, THIRD);
   }
 
   @Test
   void theXtOfARemovedKeyChangesNothing() {
-    pool.keep(carriedBy(address(7), "any", AB));
+    pool.keep(address(7), orders("any"), AB.keySet());
     pool.useLast(address(7));
 
     assertThat(takeAll()).containsExactly(FIRST, SECOND, THIRD);
@@ -139,7 +132,8 @@ class KeyPoolTest {
 
   @Test
   void aRepeatedKeyCountsOnceAndAFinalNewlineDoesNoHarm() {
-    assertThat(poolOf(key(1), key(2), key(1) + "\n").addresses()).containsExactly(FIRST, SECOND);
+    assertThat(poolOf(key(1), key(2), key(1) + "\n").balances().keys())
+        .containsExactly(FIRST, SECOND);
   }
 
   @Test
@@ -151,37 +145,34 @@ class KeyPoolTest {
 
   private List<Address> takeAll() {
     return Stream.of("a", "b", "c", "d")
-        .flatMap(caller -> pool.take(new Borrower(Relay.Kind.ORDER, caller), AB).stream())
-        .map(SigningKey::address)
+        .flatMap(caller -> pool.take(orders(caller), AB).stream())
         .toList();
   }
 
-  private static Relay carriedBy(Address key, String caller, Map<ChainId, Wei> cost) {
-    var request =
-        new Relay.Request(AbiWord.of(1), Relay.Kind.ORDER, Samples.A, Samples.USER, BigInteger.ONE);
-    var state = new Relay.Relaying(new Relay.Xt(new XtId(AbiWord.of(1)), key));
-    return new Relay(request, caller, Samples.NOW, Samples.NOW, 0, cost, state, 1);
+  private static Borrower orders(String caller) {
+    return new Borrower(caller, false);
   }
 
   private static KeyPool poolOf(String... keys) {
-    return poolWith(settings(false, keys));
+    return poolOn(List.of(Samples.A, Samples.B), List.of(keys));
   }
 
-  private static KeyPool poolWith(RelayerProperties settings) {
-    return new KeyPool(
-        settings, new KeyFunds(settings, (_, _) -> List.of(), new SimpleMeterRegistry()));
+  private static KeyPool poolOn(List<ChainId> chains, List<String> keys) {
+    var settings = Samples.settings(URI.create("http://console"), Map.of(), keys);
+    var signingKeys = new SigningKeys(settings, (_, _) -> List.of(), new SimpleMeterRegistry());
+    return new KeyPool(Samples.terms(chains, false), signingKeys.balances());
   }
 
   /** Counts how many of eight orders get a key. Only their simulations show their rollups. */
   private int carried(IntFunction<String> callers, Map<ChainId, Wei> needs) {
     var count = 0;
     for (var i = 0; i < 8; i++) {
-      var key = ofEight.take(new Borrower(Relay.Kind.ORDER, callers.apply(i)), Map.of());
-      if (key.isPresent() && ofEight.confirm(key.get().address(), needs)) {
-        ofEight.keep(carriedBy(key.get().address(), callers.apply(i), needs));
+      var key = ofEight.take(orders(callers.apply(i)), Map.of());
+      if (key.isPresent() && ofEight.confirm(key.get(), needs)) {
         count++;
+      } else {
+        key.ifPresent(ofEight::giveBack);
       }
-      key.ifPresent(ofEight::giveBack);
     }
     return count;
   }

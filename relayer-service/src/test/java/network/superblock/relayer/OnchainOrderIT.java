@@ -10,6 +10,7 @@ import static network.superblock.relayer.Samples.USER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
@@ -17,8 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import network.superblock.api.order.OrderQuote;
+import network.superblock.api.order.OrderReport;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.api.xt.XtReason;
 import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.OrdersContract;
@@ -36,9 +39,15 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.queue.StatusName;
-import network.superblock.relayer.domain.Relay;
+import network.superblock.relayer.domain.escrow.EscrowedOrder;
+import network.superblock.relayer.domain.escrow.RefundCost;
+import network.superblock.relayer.domain.escrow.Refunds;
+import network.superblock.relayer.domain.relay.Relay;
+import network.superblock.relayer.domain.relay.RelayLifecycle;
 import network.superblock.relayer.postgres.OnchainOrderRow;
 import network.superblock.relayer.postgres.OnchainOrderRow.Stage;
+import network.superblock.relayer.postgres.OrderHistory;
+import network.superblock.relayer.quotes.OrderQuotes;
 import network.superblock.service.postgres.TestRepositories;
 import network.superblock.testkit.SharedPostgres;
 import org.junit.jupiter.api.AfterEach;
@@ -93,6 +102,8 @@ class OnchainOrderIT {
   OnchainOrderIT() {
     queue.realNodes.put(A, JsonRpcClient.of(ANVIL.rpc()));
     relayer.now = NODE.time();
+    // A snapshot of anvil does not restore the base fee that a test has set.
+    NODE.call("anvil_setNextBlockBaseFeePerGas", "0xa");
   }
 
   @BeforeAll
@@ -118,6 +129,7 @@ class OnchainOrderIT {
 
   @AfterEach
   void cleanUp() {
+    relayer.loop.close();
     revertTo(cleanChain);
     NODE.call("anvil_setCode", APP.toString(), "0x00");
   }
@@ -145,7 +157,8 @@ class OnchainOrderIT {
     var first = open(order(RECIPIENT, FEE, FEE));
     relayer.fails = "store"::equals;
     relayer.losesResponses = true;
-    work();
+    relayer.scanner.scan(A);
+    relayer.settle();
     var xt = relayer.stored(first).xt().orElseThrow();
     var second = open(order(RECIPIENT, FEE, FEE));
     NODE.call("anvil_mine", "0x20");
@@ -205,14 +218,14 @@ class OnchainOrderIT {
     var id = open(order(STRANGER, FEE, FEE));
     work();
     pass(LIFETIME.plusSeconds(5));
-    var first = requireNonNull(row(id).refundTx());
+    var first = lastRefund();
 
-    relayer.now = relayer.now.plus(OrderRefunder.REPLACE_AFTER).minusSeconds(1);
+    relayer.now = relayer.now.plus(Refunds.REPLACE_AFTER).minusSeconds(1);
     work();
-    assertThat(row(id).refundTx()).isEqualTo(first);
+    assertThat(lastRefund()).isEqualTo(first);
     relayer.now = relayer.now.plusSeconds(1);
     work();
-    var second = requireNonNull(row(id).refundTx());
+    var second = lastRefund();
     pass(Duration.ofSeconds(1));
 
     assertThat(NODE.receipt(first)).isEmpty();
@@ -293,8 +306,8 @@ class OnchainOrderIT {
     assertThat(row(id).stage()).isEqualTo(Stage.REFUNDED);
 
     revertTo(before);
-    for (var block = 0; block < 3; block++) {
-      pass(Duration.ofSeconds(1));
+    for (var pause : List.of(Duration.ofSeconds(1), Refunds.REPLACE_AFTER, Duration.ofSeconds(1))) {
+      pass(pause);
     }
 
     assertThat(statusOf(id)).isEqualTo(Status.REFUNDED);
@@ -313,7 +326,7 @@ class OnchainOrderIT {
                     > 20;
 
     assertThatThrownBy(() -> relayer.scanner.scan(A)).isInstanceOf(JsonRpcException.class);
-    assertThat(relayer.scanner.scan(A)).isTrue();
+    relayer.scanner.scan(A);
     assertThat(row(id).own()).isFalse();
   }
 
@@ -331,7 +344,7 @@ class OnchainOrderIT {
             open(USER, withoutReceiveChain(OrdersContract.open(usual))));
 
     work();
-    assertThat(ids).map(id -> row(id).event()).containsOnly(Bytes.EMPTY);
+    assertThat(ids).map(relayer.store::openingOf).containsOnly(Optional.empty());
     assertThat(ids)
         .map(id -> row(id).reason())
         .satisfiesExactly(
@@ -339,7 +352,7 @@ class OnchainOrderIT {
             it -> assertThat(it).contains("8192 bytes"),
             it -> assertThat(it).contains("receiveChainId"));
     pass(LIFETIME.plusSeconds(5));
-    pass(Duration.ofSeconds(1));
+    IntStream.range(0, 2 * ids.size()).forEach(_ -> pass(Duration.ofSeconds(1)));
 
     assertThat(queue.calls).isEmpty();
     assertThat(ids).map(OnchainOrderIT::statusOf).containsOnly(Status.REFUNDED);
@@ -370,7 +383,8 @@ class OnchainOrderIT {
     NODE.call("anvil_setNextBlockBaseFeePerGas", "0x3b9aca00");
 
     pass(LIFETIME.plusSeconds(5));
-    for (var round = 0; round < 3; round++) {
+    for (var round = 0; round < 24; round++) {
+      NODE.call("anvil_setNextBlockBaseFeePerGas", "0x3b9aca00");
       pass(Duration.ofSeconds(10));
     }
 
@@ -378,7 +392,7 @@ class OnchainOrderIT {
     assertThat(statusOf(others)).isEqualTo(Status.OPEN);
     assertThat(statusOf(paid)).isEqualTo(Status.REFUNDED);
     assertThat(ether.subtract(NODE.balance(REFUND_KEY).amount()))
-        .isLessThan(Samples.settings(false).maxCost().add(FEE));
+        .isLessThan(Samples.MAX_COST.amount().add(FEE));
   }
 
   @Test
@@ -389,6 +403,9 @@ class OnchainOrderIT {
     work();
     pass(LIFETIME.plusSeconds(5));
     assertThat(NODE.nextNonce(REFUND_KEY)).isZero();
+    assertThat(entry(id).refundProblem()).contains("refuses ether");
+    assertThat(relayer.meters.get("superblock.relayer.overdue").tag("chain", "901").gauge().value())
+        .isGreaterThan(3);
 
     for (var round = 0; round < 4; round++) {
       NODE.call("anvil_setCode", USER.toString(), "0x00");
@@ -400,23 +417,125 @@ class OnchainOrderIT {
 
     assertThat(NODE.nextNonce(REFUND_KEY)).isEqualTo(2);
     assertThat(row(id).stage()).isEqualTo(Stage.ABANDONED);
+
+    send(USER, OrdersContract.refund(id, STRANGER), BigInteger.ZERO);
+    work();
+    assertThat(entry(id).status()).isEqualTo(OrderReport.OrderStage.REFUNDED);
+    assertThat(entry(id).refunded()).isEqualTo(new BigDecimal(AMOUNT));
   }
 
   @Test
-  void pruningKeepsOpenOrdersAndABoundedNumberOfThem() {
+  void aUserWhoBurnsTheGasOfItsRefundsIsStoppedAfterTwoEvenAcrossRestarts() {
+    IntStream.range(0, 8).forEach(_ -> open(order(STRANGER, FEE, FEE)));
+    var honest = open(STRANGER, OrdersContract.open(order(STRANGER, FEE, FEE)));
+    work();
+
+    for (var round = 0; round < 8; round++) {
+      NODE.call("anvil_setCode", USER.toString(), "0x00");
+      pass(round == 0 ? LIFETIME.plusSeconds(20) : Duration.ofSeconds(10));
+      // A new process first reads the earlier refunds again.
+      IntStream.range(0, 3).forEach(_ -> relayer.follow(RelayLifecycle.RETRY_DELAY));
+      NODE.call("anvil_setCode", USER.toString(), "0xfe");
+      NODE.call("evm_mine");
+      relayer = relayer.restarted();
+    }
+
+    assertThat(statusOf(honest)).isEqualTo(Status.REFUNDED);
+    assertThat(NODE.nextNonce(REFUND_KEY)).isEqualTo(3);
+    assertThat(relayer.store.load(relayer.now).orders())
+        .as("a restart does not count a revert again")
+        .filteredOn(it -> it.state() instanceof EscrowedOrder.Refunding s && s.reverts() == 1)
+        .hasSize(2);
+  }
+
+  @Test
+  void aRefundWhoseFeeCoversItMayCostMoreThanMaxCost() {
+    var id = open(order(STRANGER, FEE, AMOUNT));
+    work();
+
+    NODE.call("anvil_setNextBlockBaseFeePerGas", "0x174876e800");
+    pass(LIFETIME.plusSeconds(5));
+    pass(Duration.ofSeconds(1));
+
+    assertThat(statusOf(id)).isEqualTo(Status.REFUNDED);
+  }
+
+  @Test
+  void aFillBySomebodyElseIsReportedAtOnce() {
+    var order = order(STRANGER, FEE, BigInteger.ZERO);
+    var id = open(order);
+    work();
+
+    send(STRANGER, OrdersContract.fill(USER, order), BigInteger.ZERO);
+    work();
+
+    assertThat(entry(id).status()).isEqualTo(OrderReport.OrderStage.FILLED);
+    assertThat(entry(id).closingTx()).isNotNull();
+  }
+
+  @Test
+  void aRefundedOrderKeepsItsLastRealCauseWithTheRoutesCall() {
+    var call =
+        new XtReason.FailedCall(
+            B, APP, null, "0x01", "too little output", new XtReason.RouteCall(2, "swap"));
+    queue.failure =
+        Optional.of(
+            new XtReason(
+                XtReason.Kind.VOTED_DOWN,
+                "It failed without a reason.",
+                List.of(B),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                call,
+                null));
+    var id = open(order(RECIPIENT, FEE, FEE));
+    work();
+
+    queue.isQueueDown = true;
+    for (var time :
+        List.of(Duration.ofSeconds(5), LIFETIME, Duration.ofSeconds(1), Duration.ofSeconds(1))) {
+      pass(time);
+    }
+
+    assertThat(entry(id).status()).isEqualTo(OrderReport.OrderStage.REFUNDED);
+    assertThat(entry(id).reason())
+        .isEqualTo("Rollup 902 refused in call 2 of the route, swap: too little output.");
+    assertThat(entry(id).refundFeePaid()).isEqualTo(new BigDecimal(FEE));
+  }
+
+  @Test
+  void blocksWhoseLogsArePrunedAreSkippedAndNoLaterOne() {
+    NODE.call("anvil_mine", "0x20");
+    var id = open(order(STRANGER, FEE, FEE));
+    var firstKept = NODE.height();
+    NODE.call("anvil_mine", "0x20");
+    queue.nodeLacks =
+        request ->
+            request.at("/params/0").has("fromBlock")
+                && Long.decode(request.at("/params/0/fromBlock").asString()) < firstKept;
+
+    work();
+
+    assertThat(row(id).openedIn()).isEqualTo(firstKept);
+  }
+
+  @Test
+  void pruningKeepsOpenOrders() {
     var closed = open(order(STRANGER, FEE, FEE));
     work();
     pass(LIFETIME.plusSeconds(5));
     pass(Duration.ofSeconds(1));
-    IntStream.range(0, 3)
-        .forEach(_ -> open(STRANGER, OrdersContract.open(order(STRANGER, FEE, FEE))));
     var kept = open(order(STRANGER, FEE, FEE));
     work();
 
-    relayer.scanner.prune(relayer.now.plusSeconds(1));
+    relayer.store.prune(relayer.now.plusSeconds(1));
 
     assertThat(relayer.onchainOrders.findById(closed).blockOptional()).isEmpty();
-    assertThat(relayer.onchainOrders.keepOpen(A, 2).block()).isEqualTo(2);
     assertThat(row(kept).stage()).isEqualTo(Stage.REFUNDING);
   }
 
@@ -434,7 +553,7 @@ class OnchainOrderIT {
     work();
     assertThat(relayer.stored(own).state()).isInstanceOf(Relay.Relaying.class);
     pass(LIFETIME.plusSeconds(5));
-    pass(Duration.ofSeconds(1));
+    IntStream.range(0, 4).forEach(_ -> pass(Duration.ofSeconds(1)));
     assertThat(statusOf(others)).isEqualTo(Status.REFUNDED);
   }
 
@@ -472,10 +591,9 @@ class OnchainOrderIT {
   void anOrderThatSucceedsOutsideAnXtIsQuotedOnlyWithAMinimumOnAnotherRollup(String app) {
     NODE.call("anvil_setCode", APP.toString(), app);
 
-    assertThat(relayer.quotes.quote("caller", ON_CHAIN).block())
-        .isInstanceOfSatisfying(
-            RelayResult.WouldFail.class,
-            it -> assertThat(it.reason().summary()).contains("outside an xT"));
+    assertThat(relayer.quotes.quote("caller", ON_CHAIN))
+        .asString()
+        .contains("WouldFail", "outside an xT");
     var minimum = new UnsignedOrder.Minimum(B, TOKEN, USER, BigInteger.ONE);
     assertThat(quote(ON_CHAIN.withReceive(minimum)).refundFee()).isNotNull();
   }
@@ -493,8 +611,7 @@ class OnchainOrderIT {
   }
 
   private OrderQuote quote(UnsignedOrder order) {
-    return ((RelayResult.Quoted) requireNonNull(relayer.quotes.quote("caller", order).block()))
-        .quote();
+    return ((OrderQuotes.Quoted) relayer.quotes.quote("caller", order)).quote();
   }
 
   private List<UnsignedCall> lastCalls() {
@@ -503,13 +620,8 @@ class OnchainOrderIT {
 
   /** Runs the relayer's loops for on-chain orders once. */
   private void work() {
-    // A scan returns early after a reorg, and after each block with an order.
     relayer.scanner.scan(A);
-    while (relayer.scanner.scan(A)) {
-      assertThat(Thread.interrupted()).isFalse();
-    }
-    relayer.filler.fillDue(A).block();
-    relayer.refunder.refundDue(A);
+    relayer.follow(Duration.ZERO);
   }
 
   /** Lets time pass, mines a block at that time, and lets the relayer work. */
@@ -568,6 +680,18 @@ class OnchainOrderIT {
 
   private OnchainOrderRow row(Hash32 id) {
     return relayer.onchainOrders.findById(id).blockOptional().orElseThrow();
+  }
+
+  private OrderHistory.Entry entry(Hash32 id) {
+    return relayer.history.onchain(id).blockOptional().orElseThrow();
+  }
+
+  private Hash32 lastRefund() {
+    return relayer
+        .refunder
+        .sign(relayer.store.load(relayer.now).refunds().getLast())
+        .orElseThrow()
+        .hash();
   }
 
   private static String snapshot() {

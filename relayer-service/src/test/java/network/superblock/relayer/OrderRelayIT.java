@@ -11,12 +11,12 @@ import static network.superblock.relayer.Samples.USER;
 import static network.superblock.relayer.Samples.address;
 import static network.superblock.relayer.Samples.key;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
@@ -31,19 +31,26 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
-import network.superblock.relayer.domain.Relay;
-import network.superblock.relayer.domain.RelayEvent;
-import network.superblock.relayer.domain.RelayLifecycle;
-import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.relayer.domain.relay.Outcome;
+import network.superblock.relayer.domain.relay.Relay;
+import network.superblock.relayer.domain.relay.RelayLifecycle;
+import network.superblock.relayer.domain.relay.SkipRule;
+import network.superblock.relayer.domain.terms.Failure;
+import network.superblock.relayer.domain.terms.Failure.Delay;
+import network.superblock.relayer.domain.terms.Failure.Refusal;
+import network.superblock.relayer.orders.OrderGas;
+import network.superblock.relayer.quotes.OrderQuotes;
 import network.superblock.service.postgres.TestRepositories;
 import network.superblock.testkit.SharedPostgres;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.dao.DataAccessException;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** The relayer has a real Postgres, and a queue that responds as each test says. */
 @Tag("acceptance")
@@ -65,13 +72,10 @@ class OrderRelayIT {
   void anOrderTakesTwoQueriesAndTwoCallsThatNameItsCallerAndUser() {
     relayed(SIGNED);
 
-    assertThat(queries).containsExactly("ordersWithNonce", "store");
+    assertThat(queries).containsExactly("withNonce", "store");
     assertThat(queue.calls)
         .containsExactly("prepare " + CALLER + " null", "xts " + CALLER + " " + USER);
-    assertThat(post(reshaped()))
-        .isInstanceOfSatisfying(
-            RelayResult.Refused.class,
-            it -> assertThat(it.refusal()).isEqualTo(RelayResult.Refusal.NONCE_TAKEN));
+    assertThat(post(reshaped())).asString().contains("NONCE_TAKEN");
   }
 
   @Test
@@ -79,7 +83,7 @@ class OrderRelayIT {
     queue.statuses.put(relayed(SIGNED), StatusName.COMMITTED);
     queue.statuses.put(relayed(ofUser(1)), StatusName.INCLUDED);
     queue.calls.clear();
-    assertThat(post(ofUser(2))).isInstanceOf(RelayResult.Overloaded.class);
+    assertThat(post(ofUser(2))).asString().contains("Failed", "OVERLOADED");
     queries.clear();
 
     relayer.follow(Duration.ZERO);
@@ -96,9 +100,9 @@ class OrderRelayIT {
   void anOverloadedQueueMeansThatANewOrderIsNotTakenAndNothingCountsAgainstIt(String call) {
     queue.overloaded = call;
     for (var i = 0; i < 4; i++) {
-      assertThat(post(SIGNED)).isEqualTo(new RelayResult.Overloaded("Later"));
+      assertThat(post(SIGNED)).isEqualTo(new Outcome.Failed(later(Delay.OVERLOADED)));
     }
-    assertThat(relayer.outbox.open()).isEmpty();
+    assertThat(relayer.view.all()).isEmpty();
 
     queue.overloaded = "";
     relayed(SIGNED);
@@ -110,7 +114,7 @@ class OrderRelayIT {
   void anOrderThatWasTakenOutlastsAnOverload(String call) {
     end(relayed(SIGNED), StatusName.EXPIRED);
     queue.overloaded = call;
-    assertThat(post(SIGNED)).isInstanceOf(RelayResult.Busy.class);
+    assertThat(post(SIGNED)).isInstanceOf(Outcome.Kept.class);
 
     queue.overloaded = "";
     relayer.follow(RelayLifecycle.RETRY_DELAY);
@@ -123,16 +127,18 @@ class OrderRelayIT {
     queue.overloaded = call;
     queue.refusal = problem;
     for (var i = 0; i < 2; i++) {
-      assertThat(post(SIGNED)).isEqualTo(new RelayResult.Busy("The queue takes no xT now. Later"));
+      assertThat(post(SIGNED))
+          .asString()
+          .contains("QUEUE_CLOSED", "The queue takes no xT now. Later");
     }
 
     queue.overloaded = "";
-    assertThat(post(SIGNED)).isInstanceOf(RelayResult.Relayed.class);
+    assertThat(post(SIGNED)).isInstanceOf(Outcome.Relayed.class);
   }
 
   @Test
   void anXtThatTheQueueLacksIsSubmittedAgainWithTheSameNames() {
-    relayed(SIGNED);
+    queue.statuses.remove(relayed(SIGNED));
 
     relayer.follow(Duration.ZERO);
 
@@ -148,7 +154,7 @@ class OrderRelayIT {
     end(second, StatusName.ABORTED);
 
     assertThat(List.of(post(SIGNED), post(SIGNED)))
-        .hasOnlyElementsOfType(RelayResult.Refused.class);
+        .allSatisfy(it -> assertThat(it).asString().contains("keeps aborting"));
     relayed(reshaped());
     assertThat(queue.calls.getLast()).endsWith("null");
   }
@@ -190,7 +196,7 @@ class OrderRelayIT {
     var gauges = relayer.meters.get("superblock.relayer.key.affordable.orders");
     assertThat(gauges.tags("chain", "902", "address", first.toString()).gauge().value()).isZero();
     queue.emptyOnB.add(SigningKey.fromHex(key(3)).address());
-    assertThat(post(ofUser(2))).isInstanceOf(RelayResult.Unavailable.class);
+    assertThat(post(ofUser(2))).asString().contains("ROLLUP_UNAVAILABLE");
   }
 
   @Test
@@ -198,8 +204,8 @@ class OrderRelayIT {
     end(relayed(SIGNED), StatusName.EXPIRED);
     queue.isSick = true;
 
-    assertThat(post(ofUser(1))).isEqualTo(new RelayResult.Unavailable("Later"));
-    assertThat(post(SIGNED)).isInstanceOf(RelayResult.Busy.class);
+    assertThat(post(ofUser(1))).isEqualTo(new Outcome.Failed(later(Delay.ROLLUP_UNAVAILABLE)));
+    assertThat(post(SIGNED)).isInstanceOf(Outcome.Kept.class);
     assertThat(relayer.stored(SIGNED.id()).xt()).isEmpty();
   }
 
@@ -208,9 +214,9 @@ class OrderRelayIT {
     queue.feeCap = 98;
     assertThat(post(SIGNED))
         .isEqualTo(
-            new RelayResult.Refused(
-                RelayResult.Refusal.FEE_TOO_LOW,
-                "The order's fee is 50, and its gas costs 51 now"));
+            new Outcome.Failed(
+                new Failure.Refused(
+                    Refusal.FEE_TOO_LOW, "The order's fee is 50, and its gas costs 51 now")));
     queue.feeCap = 96;
     relayed(SIGNED);
   }
@@ -221,7 +227,7 @@ class OrderRelayIT {
       end(relayed(SIGNED), StatusName.EXPIRED);
       queue.feeCap = feeCap;
     }
-    assertThat(post(SIGNED)).asString().contains("waits for cheaper gas");
+    assertThat(post(SIGNED)).asString().contains("Kept", "FEE_TOO_LOW");
 
     queue.feeCap = 80;
     relayer.follow(RelayLifecycle.RETRY_DELAY);
@@ -243,26 +249,63 @@ class OrderRelayIT {
   void anXtWhoseWriteGotNoResponseKeepsItsKeyAndIsSubmitted() {
     relayer.fails = "store"::equals;
     relayer.losesResponses = true;
-    assertThatThrownBy(() -> post(SIGNED)).isInstanceOf(DataAccessException.class);
+    assertThat(post(SIGNED)).isInstanceOf(Outcome.Unknown.class);
     relayer.fails = _ -> false;
 
-    relayed(ofUser(1));
-    queue.calls.clear();
     relayer.follow(Duration.ZERO);
+    relayed(ofUser(1));
 
     assertThat(queue.calls).contains("xts " + CALLER + " " + USER);
   }
 
   @Test
   void aProcessCannotOverwriteWhatItsSuccessorHasStored() {
-    relayed(SIGNED);
-    var seen = relayer.stored(SIGNED.id());
-    relayer.report(SIGNED.id(), StatusName.COMMITTED);
+    var xt = relayed(SIGNED);
+    DATABASE.execute("UPDATE relay SET version = version + 1, status = 'COMMITTED', open = false");
 
-    assertThatThrownBy(
-            () -> relayer.outbox.advance(seen, new RelayEvent.Reported(StatusName.EXPIRED)))
-        .isInstanceOf(UnavailableException.class);
-    assertThat(relayer.stored(SIGNED.id()).state()).isInstanceOf(Relay.Committed.class);
+    relayer.report(xt, StatusName.EXPIRED);
+    relayer.follow(Duration.ZERO);
+
+    assertThat(post(SIGNED)).isEqualTo(new Outcome.Relayed(xt, false));
+  }
+
+  @Test
+  void whatAnotherProcessHasStoredIsNoticedWithoutAWrite() {
+    relayed(SIGNED);
+    DATABASE.execute("UPDATE relay SET version = version + 1, status = 'COMMITTED', open = false");
+
+    relayer.loop.compareWithStore();
+    relayer.follow(Duration.ZERO);
+
+    assertThat(relayer.view.all()).isEmpty();
+  }
+
+  @Test
+  void anIdleRelayerNeitherQueriesNorCalls() {
+    end(relayed(SIGNED), StatusName.COMMITTED);
+    queries.clear();
+    queue.calls.clear();
+
+    IntStream.range(0, 20).forEach(_ -> relayer.follow(Duration.ofSeconds(1)));
+
+    assertThat(queries).isEmpty();
+    assertThat(queue.calls).isEmpty();
+    assertThat(queue.reads).hasValue(0);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void anOutageOfTheQueueIsLoggedOnceAndSoIsItsEnd(CapturedOutput log) {
+    relayed(SIGNED);
+    end(relayed(ofUser(1)), StatusName.EXPIRED);
+
+    queue.refusal = "service-unreachable";
+    for (var isDown : List.of(true, false)) {
+      queue.isQueueDown = isDown;
+      IntStream.range(0, 10).forEach(_ -> relayer.follow(Duration.ofSeconds(2)));
+    }
+
+    assertThat(log.getAll()).containsOnlyOnce(" fails").containsOnlyOnce("works again");
   }
 
   @Test
@@ -272,7 +315,7 @@ class OrderRelayIT {
     assertThat(queue.simulations).hasValue(0);
     assertThat(queue.calls)
         .containsExactly("prepare " + CALLER + " null", "xts " + CALLER + " " + USER);
-    assertThat(relayer.outbox.open()).isEmpty();
+    assertThat(relayer.view.all()).isEmpty();
     var quote = requireNonNull(requireNonNull(queue.lastCalls.get()).quote());
     assertThat(quote.calls())
         .containsExactly(
@@ -309,7 +352,7 @@ class OrderRelayIT {
 
     assertThat(queue.simulations).hasValue(1);
     assertThat(relayer.stored(SIGNED.id()).aborts()).isOne();
-    assertThat(relayer.outbox.requestOf(relayer.stored(SIGNED.id())).toArray())
+    assertThat(relayer.store.detailsOf(SIGNED.id()).request().toArray())
         .asString()
         .doesNotContain("quote");
     end(second, StatusName.COMMITTED);
@@ -317,8 +360,8 @@ class OrderRelayIT {
     end(relayed(quoted(ofUser(1))), StatusName.COMMITTED);
     assertThat(queue.simulations).hasValue(2);
 
-    requireNonNull(relayer.orders.relay("192.0.2.2", quoted(ofUser(2))).block());
-    relayer.now = relayer.now.plus(UnsimulatedOrders.DISTRUST);
+    relayer.orders.relay("192.0.2.2", quoted(ofUser(2)));
+    relayer.now = relayer.now.plus(SkipRule.DISTRUST.plusSeconds(1));
     relayed(quoted(ofUser(3)));
     assertThat(queue.simulations).hasValue(2);
   }
@@ -335,7 +378,7 @@ class OrderRelayIT {
     queue.overloaded = "prepare";
 
     assertThat(List.of(quote(route()), post(quoted(SIGNED))))
-        .hasOnlyElementsOfType(RelayResult.Overloaded.class);
+        .allSatisfy(it -> assertThat(it).asString().contains("OVERLOADED"));
     assertThat(queue.reads).hasValue(0);
   }
 
@@ -343,19 +386,19 @@ class OrderRelayIT {
   void aSignedOrderIsTakenWhileQuotesAreRefused() {
     queue.isBusy = true;
 
-    assertThat(quote(route())).isInstanceOf(RelayResult.Overloaded.class);
-    assertThat(post(quoted(SIGNED))).isInstanceOf(RelayResult.Relayed.class);
+    assertThat(quote(route())).isEqualTo(new OrderQuotes.NotQuoted(later(Delay.OVERLOADED)));
+    assertThat(post(quoted(SIGNED))).isInstanceOf(Outcome.Relayed.class);
   }
 
   @Test
   void aQuoteResetsTheBridgesAllowanceOnlyIfItFailsOtherwise() {
     assertThat(quote(route()))
         .isInstanceOfSatisfying(
-            RelayResult.Quoted.class,
+            OrderQuotes.Quoted.class,
             it -> assertThat(requireNonNull(it.quote().quote()).calls()).hasSize(3));
 
     queue.leastCalls = 4;
-    assertThat(quote(route())).isInstanceOf(RelayResult.Quoted.class);
+    assertThat(quote(route())).isInstanceOf(OrderQuotes.Quoted.class);
     var bridge = BridgeContract.address(Samples.MAILBOX);
     assertThat(requireNonNull(queue.lastCalls.get()).legs().getFirst().calls().get(1).input())
         .isEqualTo(TokenContract.approve(bridge, BigInteger.ZERO));
@@ -416,8 +459,12 @@ class OrderRelayIT {
         requireNonNull(queue.lastCalls.get()).legs().getFirst().calls().getFirst().to());
   }
 
-  private RelayResult quote(UnsignedOrder order) {
-    return requireNonNull(relayer.quotes.quote(CALLER, order).block());
+  private static Failure later(Delay delay) {
+    return new Failure.Delayed(delay, "Later");
+  }
+
+  private OrderQuotes.Result quote(UnsignedOrder order) {
+    return relayer.quotes.quote(CALLER, order);
   }
 
   private static UnsignedOrder route() {
@@ -455,17 +502,16 @@ class OrderRelayIT {
   }
 
   private void end(XtId xt, StatusName status) {
-    queue.statuses.put(xt, status);
-    relayer.follower.followXts().block();
+    relayer.report(xt, status);
     relayer.now = relayer.now.plus(RelayLifecycle.RETRY_DELAY);
   }
 
-  private RelayResult post(SignedOrder order) {
-    return requireNonNull(relayer.orders.relay(CALLER, order).block());
+  private Outcome post(SignedOrder order) {
+    return relayer.orders.relay(CALLER, order);
   }
 
   private XtId relayed(SignedOrder order) {
-    return ((RelayResult.Relayed) post(order)).xt();
+    return ((Outcome.Relayed) post(order)).xt();
   }
 
   private static SignedOrder ofUser(int user) {

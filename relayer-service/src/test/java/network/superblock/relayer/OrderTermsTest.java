@@ -13,32 +13,43 @@ import static network.superblock.relayer.Samples.USER;
 import static network.superblock.relayer.Samples.address;
 import static network.superblock.relayer.Samples.order;
 import static network.superblock.relayer.Samples.permit;
-import static network.superblock.relayer.Samples.settings;
 import static network.superblock.relayer.Samples.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.relayer.RelayResult.Refusal;
-import network.superblock.relayer.RelayResult.Refused;
+import network.superblock.relayer.domain.terms.Failure;
+import network.superblock.relayer.domain.terms.Failure.Refusal;
+import network.superblock.relayer.domain.terms.OrderCost;
+import network.superblock.relayer.domain.terms.Terms;
 import org.junit.jupiter.api.Test;
 
 class OrderTermsTest {
 
   private static final OrderCost COST =
       new OrderCost(Wei.of(49_000_001), Map.of(A, Wei.of(90_000_000)));
-  private static final OrderTerms PAID = new OrderTerms(settings(false));
-  private static final OrderTerms FREE = new OrderTerms(settings(true));
+  private static final Terms PAID = Samples.terms(List.of(A, B), false);
+  private static final Terms FREE = Samples.terms(List.of(A, B), true);
 
   @Test
   void anOrderMustPayAtLeastTheFee() {
     assertThat(refusal(PAID, SIGNED)).isEmpty();
     assertThat(refusal(PAID, paying(FEE.add(BigInteger.ONE)))).isEmpty();
     assertThat(refusal(PAID, paying(FEE.subtract(BigInteger.ONE)))).contains(Refusal.FEE_TOO_LOW);
+  }
+
+  @Test
+  void aFeeBelowTheGasOfAnyOrderNeedsNoSimulation() {
+    var offer = Samples.authorized(SIGNED).offer();
+
+    assertThat(PAID.refusalOf(offer, Wei.of(500), NOW)).isEmpty();
+    assertThat(PAID.refusalOf(offer, Wei.of(501), NOW).orElseThrow().detail())
+        .contains("more than 51");
   }
 
   @Test
@@ -86,8 +97,11 @@ class OrderTermsTest {
     return signed(A, permit(TOKEN, NOW.plusSeconds(seconds)), ORDER);
   }
 
-  private static Optional<Refusal> refusal(OrderTerms terms, SignedOrder signed) {
-    var order = Samples.authorized(signed);
-    return terms.refusalOf(order, NOW).or(() -> terms.refusalOf(order, COST)).map(Refused::refusal);
+  private static Optional<Refusal> refusal(Terms terms, SignedOrder signed) {
+    var order = Samples.authorized(signed).offer();
+    return terms
+        .refusalOf(order, Wei.ZERO, NOW)
+        .or(() -> terms.refusalOf(order, COST))
+        .map(it -> ((Failure.Refused) it).refusal());
   }
 }

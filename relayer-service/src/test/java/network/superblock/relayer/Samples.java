@@ -6,6 +6,8 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.XtQuote;
@@ -17,6 +19,9 @@ import network.superblock.contracts.Permit2.TokenPermissions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.relayer.domain.terms.Terms;
+import network.superblock.relayer.orders.AuthorizedOrder;
 
 /** The relayer of these settings takes this order. Each test changes one part. */
 final class Samples {
@@ -34,6 +39,8 @@ final class Samples {
 
   /** At this rate {@link #FEE} pays for a million gas at 50 wei. */
   static final BigInteger PER_ETHER = BigInteger.TEN.pow(12);
+
+  static final Wei MAX_COST = Wei.of(1_000_000_000_000_000L);
 
   static final Bytes SIGNATURE = Bytes.of(new byte[65]);
   static final Permit PERMIT = permit(TOKEN, NOW.plusSeconds(900));
@@ -79,20 +86,30 @@ final class Samples {
   }
 
   /** Serves A and B, and has a fee only on A. */
-  static RelayerProperties settings(boolean otherTokensFree, String... keys) {
-    return settings(List.of(A, B), otherTokensFree, keys);
-  }
-
-  static RelayerProperties settings(List<ChainId> chains, boolean otherTokensFree, String... keys) {
+  static RelayerProperties settings(URI network, Map<Long, URI> sequencers, List<String> keys) {
     return new RelayerProperties(
-        URI.create("http://console"),
+        network,
         null,
+        sequencers,
+        "secret",
         MAILBOX,
-        List.of(keys),
-        chains.stream().map(ChainId::value).toList(),
+        keys,
+        List.of(A.value(), B.value()),
         RECIPIENT,
         List.of(new RelayerProperties.Fee(A.value(), TOKEN, PER_ETHER)),
+        false,
+        MAX_COST.amount());
+  }
+
+  static Terms terms(List<ChainId> chains, boolean otherTokensFree) {
+    var rates = Map.of(new Terms.Token(A, TOKEN), PER_ETHER);
+    return new Terms(
+        chains,
+        RECIPIENT,
+        rates,
         otherTokensFree,
-        BigInteger.TEN.pow(15));
+        MAX_COST,
+        Wei.ZERO,
+        ApiLimits.MIN_ORDER_LIFETIME);
   }
 }

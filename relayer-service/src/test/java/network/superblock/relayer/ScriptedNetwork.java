@@ -14,6 +14,7 @@ import java.net.URI;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,10 +24,12 @@ import java.util.function.Predicate;
 import network.superblock.api.ApiJson;
 import network.superblock.api.Problem;
 import network.superblock.api.order.RelayHeaders;
+import network.superblock.api.xt.AdmissionReport;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.Multicall3;
@@ -37,8 +40,11 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.StatusName;
+import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.relayer.jsonrpc.TransactionJson;
 import network.superblock.service.simulation.AccountsJson;
 import tools.jackson.databind.JsonNode;
@@ -131,6 +137,15 @@ final class ScriptedNetwork implements AutoCloseable {
   /** Whether the queue responds to every request with a 503. */
   volatile boolean isQueueDown;
 
+  /** Whether the queue reports that its admission is paused. */
+  volatile boolean isPaused;
+
+  /** The JSON-RPC requests for which a real node says that it has pruned the data. */
+  volatile Predicate<JsonNode> nodeLacks = _ -> false;
+
+  /** Why the queue's simulations fail, if they do. */
+  volatile Optional<XtReason> failure = Optional.empty();
+
   private static final String AGGREGATE3 = Multicall3.aggregate3(List.of()).slice(0, 4).toString();
   private static final Address ORDERS = OrdersContract.address(Samples.MAILBOX);
 
@@ -170,6 +185,10 @@ final class ScriptedNetwork implements AutoCloseable {
       respond(exchange, real == null ? node(chain, request) : forward(real, request));
       return;
     }
+    if (call.equals("events")) {
+      respond(exchange, problem("not-found", 404));
+      return;
+    }
     var headers = exchange.getRequestHeaders();
     calls.add(
         String.join(
@@ -185,12 +204,19 @@ final class ScriptedNetwork implements AutoCloseable {
               case "prepare" -> prepare(ApiJson.MAPPER.readValue(request, UnsignedXt.class));
               case "xts", "cancellation" ->
                   new StatusResponse(new XtId(SIGNED.id()), waits ? afterWait : StatusName.QUEUED);
+              case "admission" -> new AdmissionReport(isPaused, null, XtTraffic.OPEN, null);
               case "statuses" ->
                   statuses.entrySet().stream()
                       .map(it -> new StatusResponse(it.getKey(), it.getValue()))
                       .toList();
               default -> problem("not-found", 404);
             };
+    if (call.equals("xts") && response instanceof StatusResponse it) {
+      var legs =
+          ApiJson.MAPPER.readValue(request, XtSubmission.class).transactions().stream()
+              .map(leg -> new TransactionRequest(leg.chainId(), leg.rawTransactions()));
+      statuses.putIfAbsent(new XtRequest(legs.toList()).id(), it.status());
+    }
     respond(exchange, response);
   }
 
@@ -200,6 +226,9 @@ final class ScriptedNetwork implements AutoCloseable {
     try {
       if (nodeRefuses.test(request)) {
         throw JsonRpcException.limitExceeded("too much");
+      }
+      if (nodeLacks.test(request)) {
+        throw JsonRpcException.own(4444, "pruned history unavailable");
       }
       var parameters = request.path("params").valueStream().toArray();
       return response.set("result", node.forward(request.path("method").asString(), parameters));
@@ -253,7 +282,13 @@ final class ScriptedNetwork implements AutoCloseable {
                   first.asString().equals("latest") ? TransactionJson.hex(HEAD) : first);
           case "eth_getTransactionReceipt" ->
               hasReceipts
-                  ? Map.of("gasUsed", TransactionJson.hex(GAS_USED), "effectiveGasPrice", "0x1")
+                  ? Map.of(
+                      "status",
+                      "0x1",
+                      "gasUsed",
+                      TransactionJson.hex(GAS_USED),
+                      "effectiveGasPrice",
+                      "0x1")
                   : null;
           case AccountsJson.METHOD ->
               Map.of("accounts", Collections.nCopies(first.size(), account));
@@ -293,13 +328,16 @@ final class ScriptedNetwork implements AutoCloseable {
               null,
               null));
     }
+    if (failure.isPresent()) {
+      return PreparedXt.refused(failure.get());
+    }
     if (isSick) {
       return problem("sequencer-declined", 502);
     }
     var reuses = xt.quote() != null;
     lastCalls.set(xt);
     simulations.addAndGet(reuses ? 0 : 1);
-    var it = OrderXtsTest.prepared(xt, reuses ? feeCap + quoteSurcharge : feeCap, List.of());
+    var it = OrderSignerTest.prepared(xt, reuses ? feeCap + quoteSurcharge : feeCap, List.of());
     var quote = reuses ? null : Samples.quoteOf(xt.legs().getFirst().calls());
     return new PreparedXt(true, null, it.binding(), it.legs(), it.unsafeAlone(), quote, reuses);
   }

@@ -1,27 +1,48 @@
 package network.superblock.relayer;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import network.superblock.api.ApiJson;
 import network.superblock.client.SuperblockClient;
-import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
-import network.superblock.relayer.domain.Relay;
+import network.superblock.relayer.domain.relay.Relay;
+import network.superblock.relayer.domain.relay.RelayInput;
+import network.superblock.relayer.domain.terms.Setback;
 import network.superblock.relayer.jsonrpc.OrderReads;
 import network.superblock.relayer.jsonrpc.RollupNodes;
+import network.superblock.relayer.keys.SigningKeys;
+import network.superblock.relayer.onchain.OpenEvents;
+import network.superblock.relayer.onchain.OrderScanner;
+import network.superblock.relayer.onchain.Refunder;
+import network.superblock.relayer.orders.Deployments;
+import network.superblock.relayer.orders.OrderXts;
+import network.superblock.relayer.orders.SignedOrders;
 import network.superblock.relayer.postgres.OnchainOrderRepository;
+import network.superblock.relayer.postgres.OrderHistory;
 import network.superblock.relayer.postgres.RelayRepository;
 import network.superblock.relayer.postgres.RelayRow;
+import network.superblock.relayer.postgres.RelayerStore;
+import network.superblock.relayer.quotes.OrderQuotes;
+import network.superblock.relayer.sponsored.SponsoredTxs;
+import network.superblock.relayer.sponsored.SponsoredXts;
+import network.superblock.relayer.sponsored.WalletRpc;
+import network.superblock.relayer.xts.QueueClient;
+import network.superblock.service.inbox.Inboxes;
 import network.superblock.service.postgres.TestRepositories;
 import org.springframework.dao.DataAccessResourceFailureException;
 import reactor.core.publisher.Mono;
@@ -32,144 +53,153 @@ final class TestRelayer implements AutoCloseable {
   final ScriptedNetwork network;
   final SimpleMeterRegistry meters = new SimpleMeterRegistry();
 
-  /** The names of the repository's methods that were called. */
+  /** The names of the methods of the relays' repository that were called. */
   final List<String> queries = new CopyOnWriteArrayList<>();
 
-  /** These methods of the repository fail as if Postgres had no connection left. */
+  /** These methods of that repository fail as if Postgres had no connection left. */
   volatile Predicate<String> fails = _ -> false;
 
   /** Whether a failing write takes effect, so that only its response is lost. */
   volatile boolean losesResponses;
 
-  volatile Instant now = Samples.NOW;
+  volatile Instant now;
+
   final RelayRepository table;
   final OnchainOrderRepository onchainOrders;
-  final Deployments deployments;
+  final OrderHistory history;
+  final RelayerStore store;
+  final RelayView view = new RelayView();
+  final RelayerLoop loop;
   final OrderScanner scanner;
-  final OrderFiller filler;
-  final OrderRefunder refunder;
-  final Outbox outbox;
+  final Refunder refunder;
   final OrderQuotes quotes;
-  final OrderRelay orders;
+  final SignedOrders orders;
   final WalletRpc wallets;
-  final RelayFollower follower;
-  private final Supplier<Outbox> outboxes;
+
+  private final QueueClient queue;
   private final Supplier<TestRelayer> processes;
 
+  /** The calls that have started, and have not given the loop their result yet. */
+  private final Queue<Thread> calls = new ConcurrentLinkedQueue<>();
+
   TestRelayer(TestRepositories database, int keyCount, SponsorProperties sponsoring) {
-    this(emptied(database), keyCount, sponsoring, new ScriptedNetwork());
+    this(emptied(database), keyCount, sponsoring, new ScriptedNetwork(), Samples.NOW);
   }
 
   private TestRelayer(
       TestRepositories database,
       int keyCount,
       SponsorProperties sponsoring,
-      ScriptedNetwork network) {
+      ScriptedNetwork network,
+      Instant start) {
     this.network = network;
-    processes = () -> new TestRelayer(database, keyCount, sponsoring, network);
+    now = start;
+    processes = () -> new TestRelayer(database, keyCount, sponsoring, network, now);
     onchainOrders = database.of(OnchainOrderRepository.class);
+    history = database.of(OrderHistory.class);
     table = database.of(RelayRepository.class);
-    var observed = observed(table);
+    store = new RelayerStore(observed(table), onchainOrders);
     var settings =
         Samples.settings(
-            false,
-            IntStream.rangeClosed(1, keyCount).mapToObj(Samples::key).toArray(String[]::new));
-    var funds =
-        new KeyFunds(
+            network.url(),
+            Map.of(),
+            IntStream.rangeClosed(1, keyCount).mapToObj(Samples::key).toList());
+    var terms = settings.terms(sponsoring);
+    var keys =
+        new SigningKeys(
             settings,
-            (_, keys) ->
-                keys.stream()
+            (_, all) ->
+                all.stream()
                     .map(it -> Wei.of(network.emptyOnB.contains(it) ? 7 : Long.MAX_VALUE))
                     .toList(),
             meters);
-    var keys = new KeyPool(settings, funds);
-    var client = new SuperblockClient(network.url());
-    var nodes = new RollupNodes(settings, client);
     InstantSource clock = () -> now;
-    outboxes = () -> new Outbox(observed, keys, client, ApiJson.MAPPER, clock, meters);
-    outbox = outboxes.get();
+    queue = new QueueClient(new SuperblockClient(network.url()));
+    var nodes = new RollupNodes(settings);
     var reads = new OrderReads(settings, nodes);
-    deployments = new Deployments(settings, client);
-    quotes = new OrderQuotes(settings, deployments, funds, client, reads, clock);
-    orders =
-        new OrderRelay(
-            settings,
-            deployments,
-            keys,
-            funds,
-            outbox,
-            observed,
-            nodes,
-            client,
-            ApiJson.MAPPER,
-            clock);
-    var sponsor =
-        new Sponsor(sponsoring, settings, keys, funds, outbox, nodes, client, clock, meters);
-    var sponsoredTxs = new SponsoredTxRelay(sponsor, nodes, outbox, observed, client, clock);
-    wallets = new WalletRpc(nodes, sponsor, sponsoredTxs);
-    var escrowed = new EscrowedOrders(onchainOrders, observed, reads, clock, meters);
-    scanner = new OrderScanner(settings, reads, onchainOrders, clock);
-    filler = new OrderFiller(settings, escrowed, orders, outbox);
-    refunder = new OrderRefunder(settings, escrowed, keys, outbox, nodes, reads, clock, meters);
-    follower =
-        new RelayFollower(
-            settings,
-            outbox,
-            observed,
-            orders,
-            sponsoredTxs,
-            nodes,
-            funds,
-            deployments,
-            scanner,
-            filler,
+    var deployments = new Deployments(settings, nodes);
+    var orderXts = new OrderXts(settings, terms, deployments, keys, queue, nodes, clock);
+    var sponsored =
+        new SponsoredXts(sponsoring, settings, keys, queue, nodes, store, clock, meters);
+    var events = new OpenEvents(settings);
+    refunder = new Refunder(terms, keys, nodes, reads);
+    loop =
+        new RelayerLoop(
+            terms,
+            store,
+            view,
+            new RelayCalls(store, queue, keys, nodes, orderXts, events, sponsored),
             refunder,
-            clock);
-    outbox.reload();
-    settings.chains().forEach(chain -> deployments.read(new ChainId(chain)));
+            keys,
+            new RelayerMeters(terms, meters),
+            clock,
+            new Inboxes(
+                clock,
+                meters,
+                (_, failure) ->
+                    Thread.currentThread()
+                        .getThreadGroup()
+                        .uncaughtException(Thread.currentThread(), failure)),
+            call -> calls.add(Thread.startVirtualThread(call)));
+    scanner = new OrderScanner(events, reads, store, loop, clock);
+    quotes = new OrderQuotes(terms, deployments, keys, queue, nodes, reads, clock);
+    orders = new SignedOrders(loop, orderXts, deployments, store, queue);
+    var sponsoredTxs = new SponsoredTxs(sponsored, nodes, loop, view, store, queue);
+    wallets = new WalletRpc(nodes, sponsoredTxs, sponsored, queue, view, keys, clock);
+    terms.chains().forEach(deployments::read);
+    follow(Duration.ZERO);
     network.reads.set(0);
     queries.clear();
   }
 
   private static TestRepositories emptied(TestRepositories database) {
     database.migrateTo("latest");
-    database.execute("DELETE FROM relay; DELETE FROM onchain_order; DELETE FROM scanned_block");
+    database.execute("TRUNCATE relay, onchain_order, scanned_block, refund");
     return database;
   }
 
-  /** Returns the process that starts after a crash of this one. */
+  /** Stops this process, and returns the one that starts after it. */
   TestRelayer restarted() {
-    var next = processes.get();
-    next.now = now;
-    return next;
+    loop.close();
+    return processes.get();
   }
 
-  /** Lets time pass, and runs one round of the follower's polls. */
+  /** Lets time pass, and lets the relayer do all that is due. */
   void follow(Duration later) {
     now = now.plus(later);
-    follower.followXts().block();
-    follower.followWaiting(Samples.A).block();
+    loop.tick();
+    settle();
   }
 
-  /** Returns the outbox that a new process would load. */
-  Outbox restartedOutbox() {
-    var restarted = outboxes.get();
-    restarted.reload();
-    return restarted;
+  /** Waits until the loop has no input left, and no call is running. */
+  void settle() {
+    do {
+      for (var call = calls.poll(); call != null; call = calls.poll()) {
+        var running = call;
+        assertThatCode(running::join).doesNotThrowAnyException();
+      }
+      loop.drain();
+    } while (!calls.isEmpty());
   }
 
   Relay stored(Hash32 id) {
     return table.findById(id).map(RelayRow::toRelay).blockOptional().orElseThrow();
   }
 
-  /** Has the queue report a status for a request's xT, and lets the follower see it. */
+  /** Has the queue report a status for a request's xT. */
   void report(Hash32 id, StatusName status) {
-    network.statuses.put(stored(id).xt().orElseThrow().id(), status);
-    follower.followXts().block();
+    report(stored(id).xt().orElseThrow().id(), status);
+  }
+
+  void report(XtId xt, StatusName status) {
+    network.statuses.put(xt, status);
+    loop.tell(new RelayInput.Reported(xt, status, Setback.NONE));
+    settle();
   }
 
   @Override
   public void close() {
+    loop.close();
     network.close();
   }
 

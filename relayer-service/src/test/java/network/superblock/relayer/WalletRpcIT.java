@@ -10,7 +10,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.stream.IntStream;
 import network.superblock.api.ApiJson;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.ethereum.Bytes;
@@ -24,11 +24,9 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.StatusName;
-import network.superblock.relayer.domain.Relay;
-import network.superblock.relayer.domain.RelayEvent;
-import network.superblock.relayer.domain.RelayLifecycle;
-import network.superblock.relayer.domain.SponsorSpending;
-import network.superblock.relayer.postgres.RelayRepository;
+import network.superblock.relayer.domain.relay.Relay;
+import network.superblock.relayer.domain.relay.SkipRule;
+import network.superblock.relayer.domain.terms.Budget;
 import network.superblock.service.jsonrpc.JsonRpcMethods;
 import network.superblock.service.postgres.TestRepositories;
 import network.superblock.service.security.Caller;
@@ -39,8 +37,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.dao.DuplicateKeyException;
 import org.springframework.http.HttpHeaders;
+import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 
 /** A wallet talks to a relayer that has a real Postgres, and a network that the test scripts. */
@@ -57,9 +55,9 @@ class WalletRpcIT {
   private static final SponsorProperties SPONSOR =
       new SponsorProperties(BigInteger.valueOf(4 * MOST_ON_B), List.of(Samples.APP), false, GAS);
 
-  @AutoClose private final TestRelayer relayer = new TestRelayer(DATABASE, 32, SPONSOR);
+  @AutoClose private TestRelayer relayer = new TestRelayer(DATABASE, 32, SPONSOR);
   private final ScriptedNetwork network = relayer.network;
-  private final JsonRpcMethods rpc = relayer.wallets.on(Samples.A);
+  private JsonRpcMethods rpc = relayer.wallets.on(Samples.A);
   private String caller = "192.0.2.1";
 
   @ParameterizedTest
@@ -129,7 +127,7 @@ class WalletRpcIT {
     caller = "192.0.2.2";
     cancel(send(crossing(52, 0, 10)));
     caller = "192.0.2.1";
-    relayer.now = relayer.now.plus(RecentEstimates.LIFETIME).plusMillis(1);
+    relayer.now = relayer.now.plus(SkipRule.ESTIMATE_LIFETIME).plusMillis(1);
     send(crossing(53, 0, 10));
 
     assertThat(network.simulations).hasValue(4);
@@ -186,16 +184,52 @@ class WalletRpcIT {
   @Test
   void postgresRefusesAnOrderAndATransactionOnOneKey() {
     var hash = send(crossing(50, 0, 10));
-    var xt = relayer.stored(hash).xt().orElseThrow();
-    var request =
-        new Relay.Request(AbiWord.of(1), Relay.Kind.ORDER, Samples.A, Samples.USER, BigInteger.ONE);
-    var order = RelayLifecycle.receive(request, caller, Optional.empty(), relayer.now);
-    var body = relayer.outbox.signedXtOf(relayer.stored(hash));
 
     assertThatThrownBy(() ->
-            relayer.outbox.start(
-                order, Outbox.Payload.NONE, new RelayEvent.Signed(xt, Map.of()), body))
-        .hasCauseInstanceOf(DuplicateKeyException.class);
+            DATABASE.execute(
+                """
+                INSERT INTO relay SELECT 'other', 'ORDER', chain, account, nonce, version, caller, status, open, aborts,
+                  cost, received_at, give_up_at, retry_at, sender, xt, changed_at, request, signed_xt FROM relay
+                """))
+        .hasMessageContaining("one_xt_for_each_key");
+    assertThat(relayer.stored(hash).xt()).isPresent();
+  }
+
+  @Test
+  void aPausedQueueRefusesATransactionWithTheCauseAndTakesItAfterwards() {
+    var held = send(crossing(51, 0, 10));
+    network.overloaded = "xts";
+    network.refusal = "admission-paused";
+    network.isPaused = true;
+
+    for (var refused : List.of(crossing(50, 0, 10), crossing(50, 1, 10), crossing(51, 0, 20))) {
+      assertRetryable(() -> send(refused), "The queue takes no xT now");
+    }
+    assertThat(relayer.view.all()).map(Relay::id).containsExactly(held);
+    assertThat(pendingNonce(50)).isEqualTo("0x0");
+
+    network.overloaded = "";
+    network.isPaused = false;
+    assertThat(relayer.stored(send(crossing(50, 0, 10))).xt()).isPresent();
+    assertThat(network.mempool).isEmpty();
+  }
+
+  @Test
+  void requestsForAReceiptWaitForItsXtWithoutAPermitOrACall() {
+    var hash = send(crossing(50, 0, 10));
+    network.reads.set(0);
+
+    var receipts =
+        IntStream.range(0, 200)
+            .mapToObj(_ -> request("eth_getTransactionReceipt", hash).toFuture())
+            .toList();
+    assertThat(pendingNonce(52)).isEqualTo("0x0");
+    assertThat(network.reads).hasValue(1);
+
+    network.hasReceipts = true;
+    relayer.report(hash, StatusName.COMMITTED);
+    relayer.report(hash, StatusName.INCLUDED);
+    assertThat(receipts).allMatch(it -> it.join().has("gasUsed"));
   }
 
   @Test
@@ -298,7 +332,7 @@ class WalletRpcIT {
     assertThat(relayer.stored(hash).xt()).isEmpty();
 
     network.nonce = 1;
-    relayer.follow(Duration.ZERO);
+    relayer.follow(Duration.ofSeconds(1));
 
     assertThat(relayer.stored(hash).xt()).isPresent();
   }
@@ -314,20 +348,20 @@ class WalletRpcIT {
       relayer.report(old, StatusName.CANCELLED);
       old = fast;
     }
-    assertThat(relayer.outbox.open()).hasSize(1);
+    assertThat(relayer.view.all()).hasSize(1);
   }
 
   @Test
   void aCallerGetsHalfOfTheBudgetWhichCountsWhatIsAtRiskOrWasSpent() {
     var first = send(crossing(50, 0, 10));
     var second = send(crossing(51, 0, 10));
-    assertRetryable(() -> send(crossing(52, 0, 10)), "your share");
+    assertRetryable(() -> send(crossing(52, 0, 10)), "Your share");
     caller = "192.0.2.2";
     send(crossing(52, 0, 10));
     caller = "192.0.2.3";
     send(crossing(53, 0, 10));
     caller = "192.0.2.4";
-    assertRetryable(() -> send(crossing(54, 0, 10)), ": the sponsor's budget");
+    assertRetryable(() -> send(crossing(54, 0, 10)), "The sponsor's budget");
 
     network.hasReceipts = true;
     for (var hash : List.of(first, second)) {
@@ -339,10 +373,11 @@ class WalletRpcIT {
     send(crossing(54, 0, 10));
     relayer.queries.clear();
     assertRetryable(() -> send(crossing(55, 0, 10)), "budget");
-    assertThat(relayer.queries).containsExactly("findById");
-    var use = relayer.outbox.budgetUse(Samples.B, "192.0.2.1");
-    assertThat(relayer.restartedOutbox().budgetUse(Samples.B, "192.0.2.1")).isEqualTo(use);
-    relayer.now = relayer.now.plus(SponsorSpending.PERIOD);
+    assertThat(relayer.queries).containsExactly("withNonce");
+    relayer = relayer.restarted();
+    rpc = relayer.wallets.on(Samples.A);
+    assertRetryable(() -> send(crossing(55, 0, 10)), "budget");
+    relayer.now = relayer.now.plus(Budget.PERIOD);
     caller = "192.0.2.5";
     send(crossing(55, 0, 10));
   }
@@ -361,10 +396,10 @@ class WalletRpcIT {
 
     for (var work :
         List.of(
-            table.prune(relayer.now.minus(RelayRepository.RETENTION)),
-            table.forgetCallers(relayer.now.minus(SponsorSpending.PERIOD)),
-            table.findByOpenIsTrue(),
-            table.spentSince(relayer.now))) {
+            table.prune(relayer.now.minus(Duration.ofDays(1))),
+            table.forgetCallers(relayer.now.minus(Budget.PERIOD)),
+            table.openVersions(),
+            table.current(relayer.now))) {
       assertThat(DATABASE.rowsReadBy(work)).isLessThan(100);
     }
   }
@@ -419,6 +454,10 @@ class WalletRpcIT {
   }
 
   private JsonNode call(String method, Object... parameters) {
+    return requireNonNull(request(method, parameters).block());
+  }
+
+  private Mono<JsonNode> request(String method, Object... parameters) {
     var who =
         new Caller(
             CallerName.parse(caller),
@@ -426,7 +465,7 @@ class WalletRpcIT {
             true,
             HttpHeaders.EMPTY,
             false);
-    return requireNonNull(rpc.call(who, method, ApiJson.MAPPER.valueToTree(parameters)).block());
+    return rpc.call(who, method, ApiJson.MAPPER.valueToTree(parameters));
   }
 
   private static SignedTransaction crossing(int user, long nonce, long price) {

@@ -13,6 +13,7 @@ import static network.superblock.xtqueue.Wallet.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -141,6 +142,52 @@ class SearchIT {
     assertThat(xts.ofAccount(address, null, next).items().getFirst().users())
         .containsExactly(address);
     assertThat(xts.get(aborted).users()).isNull();
+  }
+
+  @Test
+  void anAddressHasTheCommittedXtsThatPaidIt() {
+    var payer = contract(301);
+    var payee = contract(302);
+    var topic =
+        Hash32.fromHex(org.web3j.crypto.Hash.sha3String("Transfer(address,address,uint256)"));
+    var transfer =
+        new ContractLog(
+            APP, List.of(topic, AbiWord.of(payer), AbiWord.of(payee)), AbiWord.of(1).bytes());
+    var aborted = started(new Wallet(930).xt(A, B));
+    candidate(A, aborted, 1, transfer);
+    publisher.votesAgainst(aborted, B);
+    var xt = started(new Wallet(931).xt(A, B));
+    candidate(B, xt, 1, transfer, new ContractLog(APP, List.of(topic), Bytes.EMPTY));
+    commit(xt);
+
+    assertThat(ids(xts.ofAccount(payee, null, null))).containsExactly(xt);
+    assertThat(ids(xts.ofAccount(payer, null, null))).isEmpty();
+    assertThat(xts.get(xt).users()).isNullOrEmpty();
+  }
+
+  @Test
+  void aPeriodHasTheXtsThatWereAdmittedInIt() {
+    var wallet = new Wallet(932);
+    var all = new ArrayList<XtId>();
+    for (var i = 0; i < 4; i++) {
+      all.add(started(wallet.xt(A, B)));
+      commit(all.getLast());
+    }
+    var since = xts.get(all.get(1)).queuedAt();
+    var until = xts.get(all.get(3)).queuedAt();
+
+    var first = xts.between(since, until, null, 1, null);
+    assertThat(ids(first)).containsExactly(all.get(2));
+    assertThat(ids(xts.between(since, until, null, null, first.next())))
+        .containsExactly(all.get(1));
+    assertThat(ids(xts.between(null, since, wallet.address(), null, null)))
+        .containsExactly(all.get(0));
+    assertThat(ids(xts.between(until, null, null, null, null))).containsExactly(all.get(3));
+    assertThat(ids(xts.between(until, since, null, null, null))).isEmpty();
+    for (var query :
+        List.of("since=today", "until=2027-13-01T00:00:00Z", "since=-2027-01-01T00:00:00Z")) {
+      assertProblem(raw.get("/api/v1/xts?" + query), 400, "invalid-parameter");
+    }
   }
 
   @Test

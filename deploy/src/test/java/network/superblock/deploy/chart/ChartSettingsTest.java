@@ -63,6 +63,8 @@ class ChartSettingsTest {
     "block-store-service, block-store.trusted-nodes.902, http://replica-902.example.org:8545",
     "p2p-gateway, superblock.postgres.schema, p2p_gateway_0",
     "relayer-service, relayer.network, http://one-superblock-console:8080",
+    "relayer-service, relayer.queue, http://one-superblock-xt-queue-service:8080",
+    "relayer-service, relayer.sequencers.901, http://one-superblock-sequencer-901:8080",
     "relayer-service, superblock.security.limit.trusted-proxies, 2",
     "console, console.trusted-proxies, 1",
     "console, console.relayer-service, http://one-superblock-relayer-service:8080",

@@ -25,6 +25,7 @@ class SafeDefaultsTest {
         + " unverifiedPostgres",
     "examples/production.yaml, rollups.902.sequencerUrl=http://other-team.example, plainHttp",
     "examples/production.yaml, services.relayer-service.config.relayer.network=http://a.example, plainHttp",
+    "examples/production.yaml, services.relayer-service.config.relayer.queue=http://a.example, plainHttp",
     "examples/sequencer.yaml, services.sequencer.config.superblock.sequencer.publisher=http://a.example,"
         + " plainHttp",
     "examples/production.yaml, ingress.tls=null, ingressWithoutTls",

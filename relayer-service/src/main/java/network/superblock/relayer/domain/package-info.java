@@ -1,2 +1,2 @@
-/** Decides what happens next to an order or a sponsored transaction, without any I/O. */
+/** Decides what the relayer does next, without any I/O. Start at {@code Relayer}. */
 package network.superblock.relayer.domain;

@@ -6,8 +6,11 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import network.superblock.api.ApiLimits;
 import network.superblock.api.order.OrderQuote;
 import network.superblock.api.order.RelayedOrder;
 import network.superblock.api.order.RelayerTerms;
@@ -15,14 +18,19 @@ import network.superblock.api.order.RelayerTerms.TokenFee;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.contracts.AppContracts;
-import network.superblock.relayer.KeyPool;
-import network.superblock.relayer.OrderQuotes;
-import network.superblock.relayer.OrderRelay;
-import network.superblock.relayer.RelayResult;
-import network.superblock.relayer.RelayResult.Refusal;
 import network.superblock.relayer.RelayerProperties;
+import network.superblock.relayer.domain.relay.Outcome;
+import network.superblock.relayer.domain.terms.Failure;
+import network.superblock.relayer.domain.terms.Failure.Refusal;
+import network.superblock.relayer.domain.terms.Failure.Refused;
+import network.superblock.relayer.keys.SigningKeys;
+import network.superblock.relayer.onchain.OrderScanner;
+import network.superblock.relayer.orders.SignedOrders;
+import network.superblock.relayer.quotes.OrderQuotes;
+import network.superblock.relayer.xts.NetworkFailures;
 import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
+import network.superblock.service.jsonrpc.CallTrace;
 import network.superblock.service.openapi.DeclaresProblems;
 import network.superblock.service.security.Caller;
 import org.springframework.http.HttpMethod;
@@ -50,21 +58,24 @@ class OrderController implements DeclaresProblems {
           "rollup-unavailable", HttpStatus.SERVICE_UNAVAILABLE, "A rollup takes no orders now");
 
   private final RelayerProperties settings;
-  private final KeyPool keys;
+  private final SigningKeys keys;
   private final OrderQuotes quotes;
-  private final OrderRelay relay;
+  private final SignedOrders orders;
+  private final OrderScanner scanner;
   private final MeterRegistry meters;
 
   OrderController(
       RelayerProperties settings,
-      KeyPool keys,
+      SigningKeys keys,
       OrderQuotes quotes,
-      OrderRelay relay,
+      SignedOrders orders,
+      OrderScanner scanner,
       MeterRegistry meters) {
     this.settings = settings;
     this.keys = keys;
     this.quotes = quotes;
-    this.relay = relay;
+    this.orders = orders;
+    this.scanner = scanner;
     this.meters = meters;
   }
 
@@ -98,14 +109,19 @@ class OrderController implements DeclaresProblems {
       description =
           "It checks the order's rollups, token, cost and minimum as for a signed or opened order. An on-chain order must fail outside an xT.")
   Mono<OrderQuote> quote(@RequestBody UnsignedOrder order, ServerWebExchange exchange) {
-    return quotes
-        .quote(Caller.of(exchange).name().value(), order)
-        .map(result -> {
-          if (result instanceof RelayResult.Quoted(var quote)) {
-            return quote;
-          }
-          throw problemOf(result, ProblemType::exception);
-        });
+    if (order.opensOnchain()) {
+      scanner.expectOrders();
+    }
+    return forCaller(exchange, caller -> quotes.quote(caller, order))
+        .timeout(
+            ApiLimits.RELAYER_TIMEOUT,
+            Mono.error(() -> BUSY.exception("The relayer has no quote yet. Retry the request")))
+        .map(result ->
+            switch (result) {
+              case OrderQuotes.Quoted(var quote) -> quote;
+              case OrderQuotes.NotQuoted(var cause) ->
+                  throw problemOf(cause, ProblemType::exception);
+            });
   }
 
   @PostMapping(path = "/api/v1/orders", consumes = "application/json")
@@ -118,33 +134,56 @@ class OrderController implements DeclaresProblems {
   @ApiResponse(responseCode = "200", description = "Its xT is under way or committed already")
   Mono<ResponseEntity<RelayedOrder>> relay(
       @RequestBody SignedOrder order, ServerWebExchange exchange) {
-    return relay.relay(Caller.of(exchange).name().value(), order).map(this::outcome);
+    return forCaller(exchange, caller -> orders.relay(caller, order)).map(this::responseTo);
   }
 
-  private ResponseEntity<RelayedOrder> outcome(RelayResult result) {
-    if (!(result instanceof RelayResult.Relayed(var xt, var isNew))) {
-      throw problemOf(result, this::refuse);
-    }
-    count(isNew ? "relayed" : "known");
-    return ResponseEntity.status(isNew ? HttpStatus.ACCEPTED : HttpStatus.OK)
-        .location(URI.create("/api/v1/xts/" + xt))
-        .body(new RelayedOrder(xt));
+  /** Runs blocking work on a virtual thread. It goes on if the caller leaves. */
+  private static <T> Mono<T> forCaller(ServerWebExchange exchange, Function<String, T> work) {
+    var caller = Caller.of(exchange).name().value();
+    return Mono.fromFuture(
+        () ->
+            CompletableFuture.supplyAsync(
+                () -> CallTrace.callFor(caller, () -> work.apply(caller)),
+                Thread::startVirtualThread),
+        /* suppressCancel= */ true);
+  }
+
+  private ResponseEntity<RelayedOrder> responseTo(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Relayed(var xt, var isNew) -> {
+        count(isNew ? "relayed" : "known");
+        yield ResponseEntity.status(isNew ? HttpStatus.ACCEPTED : HttpStatus.OK)
+            .location(URI.create("/api/v1/xts/" + xt))
+            .body(new RelayedOrder(xt));
+      }
+      case Outcome.Failed(var cause) -> throw problemOf(cause, this::refuse);
+      case Outcome.Kept(var cause) ->
+          throw refuse(BUSY, "The order waits, and the relayer keeps trying. " + cause.detail());
+      case Outcome.Unknown(var cause) -> throw refuse(BUSY, cause.detail() + ". Retry the request");
+      case Outcome.KeptAborting _, Outcome.Ended _ ->
+          throw new IllegalStateException("no outcome of a signed order: " + outcome);
+    };
   }
 
   private static ProblemException problemOf(
-      RelayResult result, BiFunction<ProblemType, String, ProblemException> make) {
-    return switch (result) {
-      case RelayResult.WouldFail(var reason) -> {
+      Failure failure, BiFunction<ProblemType, String, ProblemException> make) {
+    return switch (failure) {
+      case Failure.WouldFail it -> {
+        var reason = NetworkFailures.reasonOf(it);
         var problem = make.apply(WOULD_FAIL, reason.summary());
         problem.getBody().setProperty("reason", reason);
         yield problem;
       }
-      case RelayResult.Refused(var refusal, var detail) -> make.apply(typeOf(refusal), detail);
-      case RelayResult.Overloaded(var detail) -> make.apply(ProblemType.OVERLOADED, detail);
-      case RelayResult.Unavailable(var detail) -> make.apply(UNAVAILABLE, detail);
-      case RelayResult.Busy(var detail) -> make.apply(BUSY, detail);
-      case RelayResult.Relayed _, RelayResult.Quoted _ ->
-          throw new IllegalArgumentException("no refusal: " + result);
+      case Refused(var refusal, var detail) -> make.apply(typeOf(refusal), detail);
+      case Failure.Delayed(var delay, var detail) ->
+          make.apply(
+              switch (delay) {
+                case OVERLOADED -> ProblemType.OVERLOADED;
+                case ROLLUP_UNAVAILABLE -> UNAVAILABLE;
+                case NO_RESPONSE -> ProblemType.UNAVAILABLE;
+                case QUEUE_CLOSED, NOT_IN_TIME -> BUSY;
+              },
+              detail);
     };
   }
 

@@ -8,13 +8,12 @@ import network.superblock.api.order.SponsoredTxReport;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.relayer.RelayerProperties;
-import network.superblock.relayer.WalletRpc;
-import network.superblock.relayer.domain.Relay;
+import network.superblock.relayer.domain.relay.Relay;
 import network.superblock.relayer.postgres.RelayRepository;
 import network.superblock.relayer.postgres.RelayRow;
+import network.superblock.relayer.sponsored.WalletRpc;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.jsonrpc.JsonRpcServer;
-import network.superblock.service.postgres.Retention;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -56,23 +55,17 @@ class WalletController {
     }
     return table
         .findById(Hash32.fromHex(hash))
-        .map(RelayRow::toRelay)
-        .filter(Relay::isSponsored)
-        .zipWhen(relay -> table.details(relay.id()), WalletController::reportOf)
+        .filter(row -> row.kind() == Relay.Kind.SPONSORED)
+        .map(WalletController::reportOf)
         .switchIfEmpty(
             Mono.error(() ->
                 ProblemType.NOT_FOUND.exception(
-                    "The relayer knows no transaction %s. It may have been pruned: the relayer keeps one for %s after it ends"
-                        .formatted(hash, Retention.describe(RelayRepository.RETENTION)))));
+                    "The relayer knows no transaction %s. It may have been pruned: the relayer keeps one as long as its xT"
+                        .formatted(hash))));
   }
 
-  private static SponsoredTxReport reportOf(Relay relay, RelayRepository.Details details) {
+  private static SponsoredTxReport reportOf(RelayRow row) {
     return new SponsoredTxReport(
-        relay.id(),
-        relay.request().chain(),
-        relay.isHeld(),
-        details.xt(),
-        details.reason(),
-        details.revertData());
+        row.id(), row.chain(), row.toRelay().isHeld(), row.xt(), row.reason(), row.revertData());
   }
 }

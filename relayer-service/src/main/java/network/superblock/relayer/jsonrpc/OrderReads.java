@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.contracts.AppContracts;
 import network.superblock.contracts.Multicall3;
@@ -31,8 +32,8 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.relayer.RelayerProperties;
-import network.superblock.relayer.domain.EscrowEvent.Escrow;
-import network.superblock.relayer.domain.EscrowedOrder;
+import network.superblock.relayer.domain.escrow.EscrowEvent.Escrow;
+import network.superblock.relayer.domain.escrow.RefundCost;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
@@ -75,15 +76,16 @@ public final class OrderReads {
     }
   }
 
-  /** An {@code Open} event, with the transaction and the number of the block that hold it. */
-  public record OpenLog(ContractLog log, Hash32 transaction, long height) {}
+  /** An event of {@code Orders}, with the transaction and the number of the block that hold it. */
+  public record OrderLog(ContractLog log, Hash32 transaction, long height) {}
 
-  /**
-   * The prices of an ordinary transaction.
-   *
-   * @param l1Fee the most that a refund pays besides its gas
-   */
-  public record Prices(Wei baseFee, Wei tip, Wei l1Fee) {}
+  private static final List<String> TOPICS =
+      Stream.of(
+              OrdersContract.Open.TOPIC,
+              OrdersContract.Refunded.TOPIC,
+              OrdersContract.EXECUTED_TOPIC)
+          .map(Hash32::toString)
+          .toList();
 
   private final List<String> contracts;
   private final RollupNodes nodes;
@@ -98,9 +100,10 @@ public final class OrderReads {
     return header(chain, "latest").orElseThrow(() -> JsonRpcException.internal("no latest block"));
   }
 
-  /** Finds the block at a height; empty if the chain is shorter. */
-  public Optional<Header> headerAt(ChainId chain, long height) {
-    return header(chain, hex(height));
+  /** Reads the block at a height. Fails if a reorg or pruning has removed it. */
+  public Header headerAt(ChainId chain, long height) {
+    return header(chain, hex(height))
+        .orElseThrow(() -> JsonRpcException.refused("no block " + height));
   }
 
   private Optional<Header> header(ChainId chain, String block) {
@@ -115,28 +118,28 @@ public final class OrderReads {
   }
 
   /**
-   * Lists the orders that one block opens. Fails if the node that searches logs lacks the block.
+   * Lists the events of orders in one block. Fails if the node that searches logs lacks the block.
    */
-  public List<OpenLog> openedIn(ChainId chain, BlockRef block) {
-    return opened(chain, Map.of("blockHash", block.hash().toString()));
+  public List<OrderLog> logsIn(ChainId chain, BlockRef block) {
+    return logs(chain, Map.of("blockHash", block.hash().toString()));
   }
 
-  /** Lists the orders that a range of blocks opens, including both ends. */
-  public List<OpenLog> openedIn(ChainId chain, long first, long last) {
-    return opened(chain, Map.of("fromBlock", hex(first), "toBlock", hex(last)));
+  /** Lists the events of orders in a range of blocks, including both ends. */
+  public List<OrderLog> logsIn(ChainId chain, long first, long last) {
+    return logs(chain, Map.of("fromBlock", hex(first), "toBlock", hex(last)));
   }
 
-  private List<OpenLog> opened(ChainId chain, Map<String, Object> blocks) {
+  private List<OrderLog> logs(ChainId chain, Map<String, Object> blocks) {
     var filter = new HashMap<>(blocks);
     filter.put("address", contracts);
-    filter.put("topics", List.of(OrdersContract.Open.TOPIC.toString()));
+    filter.put("topics", List.of(TOPICS));
     var logs = nodes.call(chain, "eth_getLogs", filter);
     if (!logs.isArray()) {
       throw JsonRpcException.internal("the rollup's response is not a list of logs");
     }
     return logs.valueStream()
         .map(it ->
-            new OpenLog(
+            new OrderLog(
                 new ContractLog(
                     new Address(bytes(it.path("address"))),
                     it.path("topics").valueStream().map(OrderReads::hash).toList(),
@@ -146,22 +149,31 @@ public final class OrderReads {
         .toList();
   }
 
+  /** Returns whether the node still has a block and its logs. */
+  public boolean hasLogsOf(ChainId chain, long height) {
+    return unlessRefused(() -> logsIn(chain, headerAt(chain, height).height(), height)).isPresent();
+  }
+
+  public boolean hasCode(ChainId chain, Address account) {
+    return !bytes(nodes.call(chain, "eth_getCode", account.toString(), "latest")).isEmpty();
+  }
+
   /** Returns an order's status in its contract at the latest block. */
-  public Escrow escrowOf(EscrowedOrder.Terms order) {
-    var query = OrdersContract.escrow(order.id());
-    var result = read(order.chain(), order.contract().toString(), query.input());
+  public Escrow escrowOf(ChainId chain, Address contract, Hash32 order) {
+    var query = OrdersContract.escrow(order);
+    var result = read(chain, contract.toString(), query.input());
     // A reorg may have removed the contract itself.
     return result.isEmpty() ? Escrow.NONE : Escrow.valueOf(query.read(result).status().name());
   }
 
   /** Returns the current prices on top of a block. */
-  public Prices pricesAfter(ChainId chain, Header head) {
+  public RefundCost pricesAfter(ChainId chain, Header head) {
     var suggested = new Wei(quantity(nodes.call(chain, "eth_maxPriorityFeePerGas")));
     var tip =
         suggested.compareTo(head.baseFee()) > 0 && isAnvil(chain) ? head.baseFee() : suggested;
     var l1Fee =
         unlessRefused(() -> read(chain, L1_FEE_ORACLE, L1_FEE_OF_REFUND)).orElse(Bytes.EMPTY);
-    return new Prices(head.baseFee(), tip, new Wei(new BigInteger(1, l1Fee.toArray())));
+    return new RefundCost(head.baseFee(), tip, new Wei(new BigInteger(1, l1Fee.toArray())));
   }
 
   /** Anvil mines any tip, but suggests at least 1 gwei however low its base fee has fallen. */
@@ -196,12 +208,6 @@ public final class OrderReads {
   /** Returns an account's next nonce, counting the transactions that are not in a block yet. */
   public long pendingNonce(ChainId chain, Address account) {
     return number(nodes.call(chain, "eth_getTransactionCount", account.toString(), "pending"));
-  }
-
-  /** Returns whether a transaction is in a block, and has reverted there. */
-  public boolean hasReverted(ChainId chain, Hash32 transaction) {
-    var receipt = nodes.call(chain, "eth_getTransactionReceipt", transaction.toString());
-    return !receipt.isNull() && number(receipt.path("status")) == 0;
   }
 
   /**

@@ -1,6 +1,8 @@
 package network.superblock.relayer.jsonrpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.node.NodeClient;
+import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -27,6 +31,7 @@ import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.relayer.RelayerProperties;
+import network.superblock.relayer.domain.escrow.EscrowInput;
 import network.superblock.service.jsonrpc.CallTrace;
 import network.superblock.service.security.Caller;
 import network.superblock.service.simulation.AccountsJson;
@@ -63,7 +68,6 @@ public final class RollupNodes {
           "(?i)revert|out of gas|invalid (opcode|jump)|evm error|insufficient funds"
               + "|stack (underflow|limit)|write protection|out of bounds");
 
-  private static final Pattern REVERTED = Pattern.compile("(?i)revert");
   private static final int NO_SUCH_METHOD = -32601;
 
   /** The outcome of executing a transaction outside an xT. */
@@ -84,34 +88,56 @@ public final class RollupNodes {
 
   private final Map<ChainId, JsonRpcClient> clients = new HashMap<>();
 
-  public RollupNodes(RelayerProperties settings, SuperblockClient network) {
+  public RollupNodes(RelayerProperties settings) {
+    var console = new SuperblockClient(settings.network());
     for (var id : settings.chains()) {
       var chain = new ChainId(id);
+      var direct = settings.sequencers().get(id);
+      Interceptor identity =
+          direct == null ? call -> viaConsole(call, settings.apiKey()) : RollupNodes::direct;
       clients.put(
           chain,
           new JsonRpcClient(
-              network.rpcUrl(chain),
+              requireNonNullElse(direct, console.rpcUrl(chain)),
               TIMEOUT,
               JsonRpcClient.LARGEST_FORWARDED,
               CallGuard.NONE,
-              call -> identify(call, settings.apiKey())));
+              identity));
     }
   }
 
   /** Names the wallet of a forwarded call. The relayer's own calls get its key's rate limit. */
-  private static okhttp3.Response identify(Interceptor.Chain call, @Nullable String apiKey)
+  private static okhttp3.Response viaConsole(Interceptor.Chain call, @Nullable String apiKey)
       throws IOException {
     var request = call.request().newBuilder();
-    if (WALLET.isBound()) {
-      WALLET
-          .get()
-          .identity()
-          .getOrEmpty(FORWARDED_FOR)
-          .forEach(it -> request.header(FORWARDED_FOR, it));
-    } else if (apiKey != null && !apiKey.isBlank()) {
+    wallet().ifPresent(it -> request.header(FORWARDED_FOR, it));
+    if (!WALLET.isBound() && apiKey != null && !apiKey.isBlank()) {
       request.header("Authorization", "Bearer " + apiKey.strip());
     }
     return call.proceed(request.build());
+  }
+
+  /**
+   * Names the wallet of a forwarded call, once for each proxy that a sequencer may expect. It sends
+   * no API key, because another team may run the sequencer.
+   */
+  private static okhttp3.Response direct(Interceptor.Chain call) throws IOException {
+    var request = call.request().newBuilder();
+    wallet().ifPresent(it -> request.header(FORWARDED_FOR, it + "," + it));
+    return call.proceed(request.build());
+  }
+
+  private static Optional<String> wallet() {
+    return WALLET.isBound()
+        ? Optional.ofNullable(WALLET.get().identity().getFirst(FORWARDED_FOR))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns a typed client of a rollup that the relayer serves. It throws a {@link NodeException}.
+   */
+  public NodeClient client(ChainId chain) {
+    return new NodeClient(requireNonNull(clients.get(chain)));
   }
 
   /** Returns whether revert data contains the error for using the mailbox outside an xT. */
@@ -185,12 +211,16 @@ public final class RollupNodes {
     return quantity(header.path("timestamp")).longValue();
   }
 
-  /** Returns what a transaction has paid for its gas, or empty if it has no receipt. */
-  public Optional<Wei> gasFeeOf(ChainId chain, Hash32 hash) {
+  /** Returns whether a transaction has succeeded, and what it has paid for its gas. */
+  public Optional<EscrowInput.Receipt> receiptOf(ChainId chain, Hash32 hash) {
     return Optional.of(call(chain, "eth_getTransactionReceipt", hash.toString()))
         .filter(receipt -> !receipt.isNull())
         .map(it ->
-            new Wei(quantity(it.path("gasUsed")).multiply(quantity(it.path("effectiveGasPrice")))));
+            new EscrowInput.Receipt(
+                quantity(it.path("status")).signum() > 0,
+                new Wei(
+                    quantity(it.path("gasUsed"))
+                        .multiply(quantity(it.path("effectiveGasPrice"))))));
   }
 
   public void sendToMempool(ChainId chain, SignedTransaction signed) {
@@ -240,7 +270,7 @@ public final class RollupNodes {
   /** Returns whether a call or an estimate with this error has tried to reach another rollup. */
   public boolean crosses(ChainId chain, ArrayNode parameters, JsonRpcException error) {
     return isMailboxClosedError(error.data())
-        || (REVERTED.matcher(error.nodeMessage()).find() && isCrossingInTrace(chain, parameters));
+        || (error.isRevert() && isCrossingInTrace(chain, parameters));
   }
 
   private boolean isCrossingInTrace(ChainId chain, ArrayNode parameters) {

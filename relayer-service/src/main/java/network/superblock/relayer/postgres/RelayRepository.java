@@ -1,7 +1,6 @@
 package network.superblock.relayer.postgres;
 
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.time.Instant;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -20,17 +19,11 @@ import reactor.core.publisher.Mono;
 /** Stores orders and sponsored transactions, each with its latest xT. */
 public interface RelayRepository extends Repository<RelayRow, Hash32> {
 
-  /** How long closed relays are stored. Their nonces prevent replays after that. */
-  Duration RETENTION = Duration.ofDays(1);
-
   /** The columns that are too large to keep in memory, or that outlast a relay's state. */
-  record Details(
-      Bytes request,
-      @Nullable Address spender,
-      String signedXt,
-      @Nullable XtId xt,
-      @Nullable String reason,
-      @Nullable Bytes revertData) {}
+  record Details(Bytes request, @Nullable Address spender, String signedXt, @Nullable XtId xt) {}
+
+  /** The version of an open relay. */
+  record Version(Hash32 id, int version) {}
 
   /** A relay with the time of its last change. */
   record Changed(
@@ -38,22 +31,26 @@ public interface RelayRepository extends Repository<RelayRow, Hash32> {
 
   Mono<RelayRow> findById(Hash32 id);
 
-  @Query("SELECT * FROM relay WHERE open")
-  Flux<RelayRow> findByOpenIsTrue();
+  @Query("SELECT id, version FROM relay WHERE open")
+  Flux<Version> openVersions();
 
-  @Query("SELECT request, spender, signed_xt, xt, reason, revert_data FROM relay WHERE id = :id")
+  @Query("DELETE FROM relay WHERE id = :id")
+  Mono<Void> delete(Hash32 id);
+
+  @Query("SELECT request, spender, signed_xt, xt FROM relay WHERE id = :id")
   Mono<Details> details(Hash32 id);
 
   /**
-   * Finds up to three of a user's orders that share a Permit2 nonce. The order with the given id
-   * sorts first, and refused orders sort last. Ties go to the order with more aborted xTs.
+   * Finds up to three of a user's requests that share a nonce. The one with the given id sorts
+   * first, and ended ones sort last. Ties go to the request with more aborted xTs.
    */
   @Query(
       """
-      SELECT * FROM relay WHERE chain = :chain AND account = :account AND kind = 'ORDER' AND nonce = :nonce
+      SELECT * FROM relay WHERE chain = :chain AND account = :account AND kind = :kind AND nonce = :nonce
       ORDER BY id <> :id, status = 'ENDED', aborts DESC LIMIT 3
       """)
-  Flux<RelayRow> ordersWithNonce(ChainId chain, Address account, BigDecimal nonce, Hash32 id);
+  Flux<RelayRow> withNonce(
+      ChainId chain, Address account, String kind, BigDecimal nonce, Hash32 id);
 
   /** Lists the nonces of an account's stored transactions, from {@code first} on. */
   @Query(
@@ -70,6 +67,7 @@ public interface RelayRepository extends Repository<RelayRow, Hash32> {
    * @param row one {@link RelayRow}
    * @param request empty to keep the stored one
    * @param spender the address of an order's contract, or empty to keep the stored one
+   * @param summary empty to keep the stored one
    * @param signedXt empty to keep the stored one
    */
   @Modifying
@@ -77,8 +75,8 @@ public interface RelayRepository extends Repository<RelayRow, Hash32> {
       """
       INSERT INTO relay AS r
       SELECT id, kind, chain, account, nonce, version, caller, status, open, aborts, cost, received_at,
-        give_up_at, retry_at, sender, xt, :now, :request, :signedXt, NULL, NULL,
-        nullif(:spender, ''::bytea)
+        give_up_at, retry_at, sender, xt, :now, :request, :signedXt, reason, revert_data,
+        nullif(:spender, ''::bytea), nullif(:summary, ''::bytea)
       FROM jsonb_populate_recordset(NULL::relay, :row)
       ON CONFLICT (id) DO UPDATE SET
         version = excluded.version, caller = excluded.caller, status = excluded.status,
@@ -88,27 +86,25 @@ public interface RelayRepository extends Repository<RelayRow, Hash32> {
         changed_at = :now, spender = coalesce(excluded.spender, r.spender),
         request = CASE WHEN excluded.open THEN coalesce(nullif(excluded.request, ''), r.request) ELSE '' END,
         signed_xt = CASE WHEN excluded.open THEN coalesce(nullif(excluded.signed_xt, ''), r.signed_xt) ELSE '' END,
-        reason = CASE WHEN excluded.signed_xt = '' THEN r.reason END,
-        revert_data = CASE WHEN excluded.signed_xt = '' THEN r.revert_data END
+        reason = excluded.reason, revert_data = excluded.revert_data, summary = coalesce(excluded.summary, r.summary)
       WHERE r.version = excluded.version - 1
       """)
-  Mono<Boolean> store(JsonRows row, Bytes request, Bytes spender, String signedXt, Instant now);
+  Mono<Boolean> store(
+      JsonRows row, Bytes request, Bytes spender, Bytes summary, String signedXt, Instant now);
 
-  /** Records why an attempt failed. A revert is kept until the transaction gets a new xT. */
+  /**
+   * Lists the open relays, the sponsored ones that have closed at a cost since a time, and the
+   * committed fills of open orders; oldest first.
+   */
   @Query(
       """
-      UPDATE relay SET reason = :reason, revert_data = nullif(:revertData, ''::bytea)
-      WHERE id = :id AND revert_data IS NULL
-      """)
-  Mono<Void> explain(Hash32 id, String reason, Bytes revertData);
-
-  /** Lists the sponsored transactions that have closed at a cost since a time, oldest first. */
-  @Query(
+      SELECT * FROM relay WHERE open
+      UNION ALL SELECT * FROM relay WHERE kind = 'SPONSORED' AND NOT open AND changed_at > :since AND cost <> '{}'
+      UNION ALL SELECT * FROM relay WHERE status = 'COMMITTED' AND id = ANY (ARRAY(SELECT id FROM onchain_order WHERE
       """
-      SELECT * FROM relay WHERE kind = 'SPONSORED' AND NOT open AND changed_at > :since AND cost <> '{}'
-      ORDER BY changed_at
-      """)
-  Flux<Changed> spentSince(Instant since);
+          + OnchainOrderRepository.OPEN
+          + ")) ORDER BY changed_at")
+  Flux<Changed> current(Instant since);
 
   /** Deletes one batch of the relays that closed before a given time, and returns how many. */
   @Modifying

@@ -9,11 +9,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
-import network.superblock.relayer.domain.Relay;
+import network.superblock.relayer.domain.relay.Relay;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.relational.core.mapping.Table;
@@ -38,7 +39,9 @@ public record RelayRow(
     Instant giveUpAt,
     @Nullable Instant retryAt,
     @Nullable Address sender,
-    @Nullable XtId xt) {
+    @Nullable XtId xt,
+    @Nullable String reason,
+    @Nullable Bytes revertData) {
 
   private static final TypeReference<Map<Long, BigInteger>> COST = new TypeReference<>() {};
 
@@ -78,7 +81,9 @@ public record RelayRow(
         relay.giveUpAt(),
         relay.state() instanceof Relay.Waiting(var retryAt) ? retryAt : null,
         relay.xt().map(Relay.Xt::sender).orElse(null),
-        relay.xt().map(Relay.Xt::id).orElse(null));
+        relay.xt().map(Relay.Xt::id).orElse(null),
+        SetbackColumns.text(relay.setback().detail()),
+        SetbackColumns.revertData(relay.setback()));
   }
 
   public Relay toRelay() {
@@ -95,7 +100,16 @@ public record RelayRow(
           case ENDED -> new Relay.Ended();
         };
     var request = new Relay.Request(id, kind, chain, account, nonce.toBigInteger());
-    return new Relay(request, caller, receivedAt, giveUpAt, aborts, byChain, state, version);
+    return new Relay(
+        request,
+        caller,
+        receivedAt,
+        giveUpAt,
+        aborts,
+        byChain,
+        state,
+        SetbackColumns.toSetback(reason, revertData),
+        version);
   }
 
   private Relay.Xt signed() {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -72,6 +73,7 @@ final class HttpExchanges extends AbstractReactorHttpExchangeAdapter {
     // Write record arguments, such as chain ids and hashes, into URLs with their toString().
     var arguments = new DefaultConversionService();
     arguments.addConverter(Record.class, String.class, Record::toString);
+    arguments.addConverter(Instant.class, String.class, Instant::toString);
     return HttpServiceProxyFactory.builderFor(
             new HttpExchanges(url, apiKey, timeout, maxResponseBytes))
         .conversionService(arguments)

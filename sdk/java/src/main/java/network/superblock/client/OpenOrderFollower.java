@@ -2,6 +2,7 @@ package network.superblock.client;
 
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,10 +20,13 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
+import org.springframework.http.codec.ServerSentEvent;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 
 /**
- * Follows one on-chain order by polling, within one time limit. Its rollup says whether it is open,
- * filled or refunded, and the relayer only says why. Not thread-safe.
+ * Follows one on-chain order, within one time limit. Its rollup says whether it is open, filled or
+ * refunded, and the relayer only says why. Not thread-safe.
  */
 final class OpenOrderFollower {
 
@@ -33,6 +37,14 @@ final class OpenOrderFollower {
 
   /** How long after a fill's block the network may still lack the report of its xT. */
   private static final Duration REPORT_DELAY = Duration.ofMinutes(1);
+
+  /** The longest pause between two looks at the rollup, while the relayer streams its reports. */
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(4);
+
+  /**
+   * How long after its deadline an order may wait for a refund, if the relayer names no problem.
+   */
+  private static final Duration REFUND_DELAY = Duration.ofMinutes(5);
 
   /** The widest range that a rollup's {@code eth_getLogs} accepts. */
   private static final long LOG_BLOCKS = 10_000;
@@ -50,6 +62,11 @@ final class OpenOrderFollower {
   private final NodeClient rollup;
   private final Retries retries;
   private String lastState = "it is not opened";
+  private final Disposable.Swap stream = Disposables.swap();
+  private Duration nextStreamAt = Duration.ZERO;
+
+  /** The relayer's last event, while its stream is open. */
+  private volatile Optional<OnchainOrderReport> streamed = Optional.empty();
 
   OpenOrderFollower(SuperblockClient client, ChainId chain, Retries retries) {
     this.client = client;
@@ -77,8 +94,11 @@ final class OpenOrderFollower {
 
   /** Waits until an order is filled, and its xT has the status {@code goal} or a later one. */
   XtReport until(Address orders, Hash32 orderId, StatusName goal) {
-    var xt = await(() -> look(orders, orderId));
-    return client.waitFor(xt, goal, retries.remaining());
+    try {
+      return client.waitFor(await(() -> look(orders, orderId)), goal, retries.remaining());
+    } finally {
+      stream.dispose();
+    }
   }
 
   /** Returns the xT that has filled an order, if there is one yet. */
@@ -92,6 +112,10 @@ final class OpenOrderFollower {
         hint.filter(it -> it.status() == OrderStatus.FILLED)
             .map(OnchainOrderReport::xtId)
             .ifPresent(xt -> requireUnbroken(xt, escrow));
+        if (hint.filter(it -> it.status() == OrderStatus.FILLED).isEmpty()) {
+          requireRefundable(orders, orderId, escrow, hint.map(OnchainOrderReport::refundProblem));
+          follow(orderId);
+        }
         yield Optional.empty();
       }
       case FILLED -> {
@@ -107,10 +131,50 @@ final class OpenOrderFollower {
   /** Asks the relayer about an order. It may be down, or may lie. */
   private Optional<OnchainOrderReport> hint(Hash32 orderId) {
     try {
-      return Optional.of(relayer.order(orderId));
+      return streamed.or(() -> Optional.of(relayer.order(orderId)));
     } catch (ApiException _) {
       return Optional.empty();
     }
+  }
+
+  /** Opens the relayer's stream of an order, unless one is open or has just failed. */
+  private void follow(Hash32 orderId) {
+    if ((stream.get() == null || stream.get().isDisposed())
+        && retries.elapsed().compareTo(nextStreamAt) >= 0) {
+      nextStreamAt = retries.elapsed().plus(LONGEST_PAUSE);
+      stream.update(
+          relayer
+              .events(orderId)
+              .mapNotNull(ServerSentEvent::data)
+              .onErrorComplete()
+              .doFinally(_ -> streamed = Optional.empty())
+              .subscribe(report -> streamed = Optional.of(report)));
+    }
+  }
+
+  /** Throws if an open order's deadline has passed, and no relayer is about to refund it. */
+  private void requireRefundable(
+      Address orders, Hash32 orderId, Escrow escrow, Optional<String> problem) {
+    var limit =
+        Instant.ofEpochSecond(escrow.fillDeadline())
+            .plus(problem.isPresent() ? Duration.ZERO : REFUND_DELAY);
+    if (rollup.time().isAfter(limit)) {
+      throw new XtException.Stuck(orders, orderId, escrow.user(), problem.orElse(null));
+    }
+  }
+
+  /** Waits for the next look. It makes no request while the stream says that the order waits. */
+  private boolean pause() {
+    var end = retries.elapsed().plus(LONGEST_PAUSE);
+    while (retries.sleep(POLL)) {
+      if (retries.elapsed().compareTo(end) >= 0
+          || streamed
+              .filter(it -> it.status() == OrderStatus.OPEN && it.refundProblem() == null)
+              .isEmpty()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Throws if an xT of the order's user is broken, which can pay elsewhere and leave it open. */
@@ -192,7 +256,7 @@ final class OpenOrderFollower {
       } catch (NodeException.Unreachable _) {
         isOutage = true;
       }
-      if (!(isOutage ? retries.pause(POLL) : retries.sleep(POLL))) {
+      if (!(isOutage ? retries.pause(POLL) : pause())) {
         throw new XtException.TimedOut(null, retries.elapsed(), lastState);
       }
     }

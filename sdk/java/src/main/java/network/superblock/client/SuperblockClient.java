@@ -462,6 +462,7 @@ public final class SuperblockClient {
    *
    * @return the report of the xT that has filled the order
    * @throws XtException.Refunded with the reason, if the order has missed its deadline
+   * @throws XtException.Stuck with the call that recovers the funds, if nobody refunds it
    * @throws XtException.Broken if a rollup has lost its leg
    * @throws XtException.TimedOut if the time runs out first
    */

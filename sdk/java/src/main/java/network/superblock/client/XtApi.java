@@ -1,9 +1,11 @@
 package network.superblock.client;
 
+import java.time.Instant;
 import java.util.List;
 import network.superblock.api.Page;
 import network.superblock.api.order.RelayHeaders;
 import network.superblock.api.xt.AdmissionReport;
+import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.LegCalls;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.SignedCancellation;
@@ -22,6 +24,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
+import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
@@ -30,6 +33,7 @@ import org.springframework.web.service.annotation.DeleteExchange;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.annotation.PostExchange;
+import reactor.core.publisher.Flux;
 
 /** Calls the queue. See docs/apps/submit.md. */
 @HttpExchange("/api/v1")
@@ -131,6 +135,10 @@ public interface XtApi {
   @GetExchange("/xts/statuses")
   List<StatusResponse> statuses(@RequestParam String ids);
 
+  /** Streams the events of all xTs from now on. It ends or fails when its connection does. */
+  @GetExchange(url = "/xts/events", accept = "text/event-stream")
+  Flux<ServerSentEvent<EventReport>> events();
+
   /** Returns an xT's details and status history. */
   @GetExchange("/xts/{xt}")
   XtReport get(@PathVariable XtId xt);
@@ -152,10 +160,26 @@ public interface XtApi {
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor);
 
-  /** Lists the xTs in which an account is a signer, an order's user or the target of a call. */
+  /**
+   * Lists the xTs in which an account is a signer, an order's user, the target of a call or paid.
+   */
   @GetExchange("/xts")
   Page<XtReport> ofAccount(
       @RequestParam Address address,
+      @RequestParam(required = false) @Nullable Integer limit,
+      @RequestParam(required = false) @Nullable String cursor);
+
+  /**
+   * Lists the xTs that were admitted from {@code since} on and before {@code until}, newest first.
+   * Any filter may be null.
+   *
+   * @param address an account as in {@link #ofAccount}
+   */
+  @GetExchange("/xts")
+  Page<XtReport> between(
+      @RequestParam(required = false) @Nullable Instant since,
+      @RequestParam(required = false) @Nullable Instant until,
+      @RequestParam(required = false) @Nullable Address address,
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor);
 

@@ -2,8 +2,10 @@ package network.superblock.client;
 
 import java.time.Duration;
 import java.util.Optional;
+import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtReport;
+import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -96,6 +98,32 @@ public abstract sealed class XtException extends RuntimeException {
 
     public Hash32 orderId() {
       return orderId;
+    }
+  }
+
+  /** An on-chain order has missed its deadline, and its input is still in escrow. */
+  public static final class Stuck extends XtException {
+
+    private final transient Address orders;
+    private final transient Hash32 orderId;
+    private final transient Address user;
+
+    Stuck(Address orders, Hash32 orderId, Address user, @Nullable String refundProblem) {
+      super(
+          "order %s has not run, and nobody has refunded it. Its user can take the funds back.%s"
+              .formatted(orderId, refundProblem == null ? "" : " " + refundProblem));
+      this.orders = orders;
+      this.orderId = orderId;
+      this.user = user;
+    }
+
+    public Hash32 orderId() {
+      return orderId;
+    }
+
+    /** Returns the call with which the order's user sends the whole input to a receiver. */
+    public UnsignedXt.UnsignedCall refundTo(Address receiver) {
+      return UnsignedXt.UnsignedCall.of(user, orders, OrdersContract.refund(orderId, receiver));
     }
   }
 

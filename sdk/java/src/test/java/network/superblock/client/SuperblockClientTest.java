@@ -124,6 +124,10 @@ class SuperblockClientTest {
         "/",
         exchange -> {
           var headers = exchange.getRequestHeaders();
+          if (exchange.getRequestURI().getPath().matches(".*/orders/.*/events")) {
+            overloaded("0").handle(exchange);
+            return;
+          }
           var isStream = exchange.getRequestURI().getPath().endsWith("/events");
           if (isStream) {
             resumedAfter.add(String.valueOf(headers.getFirst("Last-Event-ID")));
@@ -148,7 +152,8 @@ class SuperblockClientTest {
   void anUnknownFieldIsSkipped() {
     responses.add(whole(200, JSON, "{'paused': true, 'traffic': 'OPEN', 'new': 1}"));
 
-    assertThat(client.xts().admission()).isEqualTo(new AdmissionReport(true, null, XtTraffic.OPEN));
+    assertThat(client.xts().admission())
+        .isEqualTo(new AdmissionReport(true, null, XtTraffic.OPEN, null));
   }
 
   @Test
@@ -615,6 +620,7 @@ class SuperblockClientTest {
                 log.formatted(OrdersContract.address(mailbox), OrdersContract.Open.TOPIC, id));
     responses.addAll(List.of(rpcResult("null"), rpcResult(receipt)));
     responses.addAll(List.of(overloaded("0"), escrow(Status.OPEN), overloaded("0")));
+    responses.addAll(timeIs(1));
     responses.addAll(List.of(escrow(Status.FILLED), word("0"), rpcResult("'0x1'")));
     responses.addAll(List.of(logsOf(id), page(), report(COMMITTED)));
     streams.add(begun(200, EVENTS, event(1, COMMITTED)));
@@ -646,11 +652,29 @@ class SuperblockClientTest {
   @ParameterizedTest
   @ValueSource(strings = {"OPEN", "REFUNDED", "FILLED"})
   void anOpenEscrowKeepsAWaitGoingWhateverTheRelayerSays(String claim) {
-    responses.addAll(List.of(escrow(Status.OPEN), order(claim), report(INCLUDED)));
+    responses.addAll(List.of(escrow(Status.OPEN), order(claim)));
+    responses.addAll(claim.equals("FILLED") ? List.of(report(INCLUDED)) : timeIs(301));
 
     assertThatThrownBy(() -> waitForOpenOrder(Duration.ZERO))
         .isInstanceOf(XtException.TimedOut.class)
         .hasMessageContaining("it is open. Too little");
+  }
+
+  @Test
+  void anOrderThatNobodyRefundsEndsAWaitWithTheCallThatRecoversIt() {
+    responses.addAll(List.of(escrow(Status.OPEN), overloaded("0")));
+    responses.addAll(timeIs(302));
+    responses.addAll(List.of(escrow(Status.OPEN), order("OPEN', 'refundProblem': 'Frozen.")));
+    responses.addAll(timeIs(2));
+
+    assertThatThrownBy(() -> waitForOpenOrder(LONG)).isInstanceOf(XtException.Stuck.class);
+    assertThatThrownBy(() -> waitForOpenOrder(LONG))
+        .hasMessageContaining("Frozen.")
+        .isInstanceOfSatisfying(
+            XtException.Stuck.class,
+            it ->
+                assertThat(it.refundTo(ORDER.user()).data())
+                    .isEqualTo(OrdersContract.refund(Hash32.ZERO, ORDER.user())));
   }
 
   @Test
@@ -748,6 +772,10 @@ class SuperblockClientTest {
   private HttpHandler escrow(Status status) {
     var code = List.of(Status.NONE, Status.OPEN, Status.FILLED, Status.REFUNDED).indexOf(status);
     return rpcResult("'0x%064x%064x%064x%064x%064x'".formatted(7, 1, code, 0, 0));
+  }
+
+  private List<HttpHandler> timeIs(long seconds) {
+    return List.of(rpcResult("'0x1'"), rpcResult("{'timestamp': '0x%x'}".formatted(seconds)));
   }
 
   private HttpHandler word(String digit) {

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.http.codec.ServerSentEvent;
 
 /**
  * Reads the real services through the console with the Java client, which fails if a response lacks
@@ -73,6 +74,9 @@ class JavaClientIT {
         () -> client.relayer().transaction(xt.xtId().hash()), 404, "not-found");
     ProblemAssertions.assertRefused(
         () -> client.relayer().order(xt.xtId().hash()), 404, "not-found");
+    assertThat(client.relayer().ordersOf(user.address(), null, null).items()).isEmpty();
+    assertThat(client.relayer().events(xt.xtId().hash()).take(1).blockLast(LIMIT))
+        .matches(it -> it.data() == null, "is only the stream's greeting");
     assertThat(client.network().rollups()).containsExactly(A, B);
   }
 
@@ -114,7 +118,12 @@ class JavaClientIT {
         UnsignedXt.of(A, UnsignedXt.UnsignedCall.of(from, RollupView.CONTRACTS.token(), transfer));
     var signed = TestDevnet.signerOf(user).sign(calls, xts.prepare(calls));
     assertThat(xts.simulate(XtSubmission.of(signed)).wouldCommit()).isTrue();
+    var events = xts.events().cache();
+    events.blockFirst(LIMIT);
     var id = client.submit(signed);
+    assertThat(
+            events.mapNotNull(ServerSentEvent::data).any(it -> it.xtId().equals(id)).block(LIMIT))
+        .isTrue();
     assertThat(xts.nonces(A, from, nonce)).containsExactly(nonce);
     client.waitFor(id, FINALIZED, LIMIT);
 
@@ -128,6 +137,7 @@ class JavaClientIT {
             xts.ofAccount(from, 1, null),
             xts.ofAccountOn(from, B, 1, null),
             xts.signedBy(from, 1, null),
+            xts.between(xts.get(id).queuedAt(), null, from, 1, null),
             xts.inSlot(requireNonNull(xts.get(id).slot()), 500, null),
             xts.withHash(id.hash(), null))) {
       assertThat(page.items()).extracting(XtReport::xtId).contains(id);

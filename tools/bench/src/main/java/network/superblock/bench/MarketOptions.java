@@ -52,6 +52,13 @@ public final class MarketOptions {
   private List<Double> sponsored = List.of();
 
   @Option(
+      names = "--onchain",
+      split = ",",
+      paramLabel = "<rate>",
+      description = "the same for on-chain orders")
+  private List<Double> onchain = List.of();
+
+  @Option(
       names = "--rush",
       split = ",",
       paramLabel = "<kind>",
@@ -116,6 +123,7 @@ public final class MarketOptions {
       case ORDERS -> orders;
       case SHARED_ORDERS -> sharedOrders;
       case SPONSORED -> sponsored;
+      case ONCHAIN -> onchain;
     };
   }
 

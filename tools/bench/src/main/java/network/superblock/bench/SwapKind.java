@@ -14,7 +14,10 @@ public enum SwapKind {
   /** Orders, from one quote that all users share. */
   SHARED_ORDERS(TraderRole.SHARED_QUOTE_RELAYED_SWAPPER),
   /** Ordinary transactions, each after its gas estimate. */
-  SPONSORED(TraderRole.SPONSORED_SWAPPER);
+  SPONSORED(TraderRole.SPONSORED_SWAPPER),
+
+  /** Orders that users open on chain, with a quote for each. */
+  ONCHAIN(TraderRole.ONCHAIN_SWAPPER);
 
   private final TraderRole role;
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.Help;
 
 /** A section of the commands in {@code superblock --help}, named after who uses them. */
 enum CommandGroup {
-  APPS("Commands for app developers", "devnet demo faucet xt trace"),
+  APPS("Commands for app developers", "devnet demo faucet xt orders trace"),
   ROLLUPS("Commands for rollup teams", "rollup audit keys"),
   OPERATORS(
       "Commands for network operators",

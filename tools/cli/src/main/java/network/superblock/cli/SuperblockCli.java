@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import network.superblock.cli.audit.AuditCommand;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.RefusedException;
@@ -18,6 +20,7 @@ import network.superblock.cli.network.KeysCommand;
 import network.superblock.cli.network.NetworkCommand;
 import network.superblock.cli.network.RollbackCommand;
 import network.superblock.cli.rollup.RollupCommand;
+import network.superblock.cli.xt.OrdersCommand;
 import network.superblock.cli.xt.TraceCommand;
 import network.superblock.cli.xt.XtCommand;
 import network.superblock.client.XtException;
@@ -72,7 +75,10 @@ public final class SuperblockCli {
     for (var command : more) {
       program.addSubcommand(command);
     }
-    program.addSubcommand(XtCommand.class).addSubcommand(TraceCommand.class);
+    program
+        .addSubcommand(XtCommand.class)
+        .addSubcommand(OrdersCommand.class)
+        .addSubcommand(TraceCommand.class);
     CommandLine.getCommandMethods(NetworkCommand.class, null).forEach(program::addSubcommand);
     program
         .addSubcommand(InitCommand.Group.class)
@@ -97,6 +103,7 @@ public final class SuperblockCli {
         .setCaseInsensitiveEnumValuesAllowed(true)
         .registerConverter(URI.class, SuperblockCli::address)
         .registerConverter(Address.class, SuperblockCli::account)
+        .registerConverter(Instant.class, SuperblockCli::time)
         .registerConverter(XtId.class, SuperblockCli::xtId)
         .registerConverter(ChainId.class, SuperblockCli::chainId)
         .registerConverter(Signature.class, text -> new Signature(Bytes.fromHex(text)))
@@ -140,6 +147,16 @@ public final class SuperblockCli {
       return Address.fromHex(text);
     } catch (IllegalArgumentException e) {
       throw new TypeConversionException(e.getMessage());
+    }
+  }
+
+  /** Parses a time with its offset, or a day in UTC. */
+  private static Instant time(String text) {
+    try {
+      return Instant.parse(text.contains("T") ? text : text + "T00:00:00Z");
+    } catch (DateTimeParseException _) {
+      throw new TypeConversionException(
+          "write a day such as 2027-01-31, or a time such as 2027-01-31T12:00:00Z");
     }
   }
 

@@ -165,6 +165,24 @@ class ServicesTest {
   }
 
   @Test
+  void listsAnAccountsOrdersAndXtsPageByPage() {
+    var user = "0x" + "11".repeat(20);
+    var page = "{\"items\":[],\"next\":\"later\"}";
+    responses.put("/api/v1/orders?user=" + user + "&limit=20&cursor=first", page);
+    responses.put("/api/v1/xts?since=2027-01-31T00%3A00%3A00Z&address=" + user + "&limit=20", page);
+
+    for (var run :
+        List.of(
+            Terminal.run("orders", user, "--cursor", "first", "--url", url()),
+            Terminal.run(
+                "xt", "list", "--address", user, "--since", "2027-01-31", "--url", url()))) {
+      assertThat(run.out() + run.err()).contains("--cursor later");
+    }
+    assertThat(Terminal.run("xt", "list", "--since", "yesterday", "--url", url()).err())
+        .contains("--since", "2027-01-31");
+  }
+
+  @Test
   void submitsAndWatches() throws IOException {
     var submission = "/api/v1/xts?wait=INCLUDED";
     responses.put(submission, "{\"xtId\":\"" + XT + "\",\"status\":\"QUEUED\"}");
@@ -409,7 +427,7 @@ class ServicesTest {
   }
 
   private static String admission(boolean paused) {
-    return StubResponses.json(new AdmissionReport(paused, null, XtTraffic.OPEN));
+    return StubResponses.json(new AdmissionReport(paused, null, XtTraffic.OPEN, null));
   }
 
   private String url() {

@@ -115,8 +115,14 @@ public final class ServicePlan {
     var keys = Accounts.relayerKeys().stream().map(DevKey::privateKey);
     var chains = facts.rollups().stream().map(rollup -> rollup.chain().toString());
     var relayer = ServiceSpec.of(program.programName(), program, ports.of(Use.RELAYER_SERVICE));
+    for (var rollup : facts.rollups()) {
+      relayer =
+          relayer.with(
+              "relayer.sequencers." + rollup.chain(), ports.of(Use.SEQUENCER, rollup).http());
+    }
     return withPostgres(withoutApiKeys(relayer))
         .with("relayer.network", ports.of(Use.CONSOLE).http())
+        .with("relayer.queue", ports.of(Use.XT_QUEUE_SERVICE).http())
         // Give the relayer an API key, so it does not share the queue's per-IP quota with users.
         .with("relayer.api-key", "relayer")
         .with("relayer.mailbox", ChainSetup.ON_ROLLUPS.mailbox())

@@ -12,6 +12,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import network.superblock.api.ApiLimits;
+import network.superblock.api.order.OnchainOrderReport;
 import network.superblock.api.order.OnchainOrderReport.OrderStatus;
 import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.EventReport;
@@ -32,7 +34,10 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.codec.ServerSentEvent;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Drives a simulated user's trade to completion. A request that got no response may still have
@@ -224,9 +229,7 @@ final class OpenTrade {
         if (receipt.isEmpty()) {
           var _ = transaction.offer();
         } else {
-          var report = network.relayer().order(opening.orderId());
-          lastXt = Optional.ofNullable(report.xtId());
-          lastXt.ifPresent(onXt);
+          var report = nextReport(opening.orderId(), onXt);
           if (report.status() != OrderStatus.OPEN) {
             return report.status() == OrderStatus.FILLED ? Outcome.COMMITTED : Outcome.FAILED;
           }
@@ -241,6 +244,26 @@ final class OpenTrade {
       }
       Thread.sleep(RECEIPT_INTERVAL);
     }
+  }
+
+  /** Follows the relayer's events for a while, as the SDKs do, or asks once if it sends none. */
+  private OnchainOrderReport nextReport(Hash32 order, Consumer<XtId> onXt) {
+    return network
+        .relayer()
+        .events(order)
+        .mapNotNull(ServerSentEvent::data)
+        .take(ApiLimits.SUBMISSION_WAIT)
+        .onErrorComplete(ApiException.class)
+        .switchIfEmpty(
+            Mono.fromSupplier(() -> network.relayer().order(order))
+                .subscribeOn(Schedulers.boundedElastic()))
+        .doOnNext(report -> {
+          lastXt = Optional.ofNullable(report.xtId());
+          lastXt.ifPresent(onXt);
+        })
+        .last()
+        .blockOptional()
+        .orElseThrow();
   }
 
   private Outcome outcomeOf(XtReport xt) throws InterruptedException {

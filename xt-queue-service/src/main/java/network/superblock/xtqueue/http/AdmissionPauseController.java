@@ -1,9 +1,11 @@
 package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
+import java.time.Duration;
 import java.time.InstantSource;
 import network.superblock.api.xt.AdmissionReport;
 import network.superblock.xtqueue.XtHaltSwitch;
+import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -21,9 +23,15 @@ class AdmissionPauseController {
   private final ReportRepository reader;
   private final XtHaltSwitch haltSwitch;
   private final InstantSource clock;
+  private final Duration retention;
 
   AdmissionPauseController(
-      QueueStore queue, ReportRepository reader, XtHaltSwitch haltSwitch, InstantSource clock) {
+      QueueStore queue,
+      ReportRepository reader,
+      XtHaltSwitch haltSwitch,
+      InstantSource clock,
+      XtQueueProperties settings) {
+    this.retention = settings.retention();
     this.clock = clock;
     this.haltSwitch = haltSwitch;
     this.queue = queue;
@@ -36,7 +44,8 @@ class AdmissionPauseController {
     return reader
         .pause()
         .map(pause ->
-            new AdmissionReport(pause.since() != null, pause.since(), haltSwitch.traffic()));
+            new AdmissionReport(
+                pause.since() != null, pause.since(), haltSwitch.traffic(), retention.toSeconds()));
   }
 
   @PostMapping("/pause")

@@ -6,6 +6,8 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -205,7 +207,8 @@ class XtController implements DeclaresProblems {
       @RequestParam(required = false) @Nullable Long chain,
       @RequestParam(required = false) @Nullable String signer,
       @Parameter(
-              description = "a signer, or an order's user or a called contract in a committed xT")
+              description =
+                  "a signer, or in a committed xT an order's user, a called contract or a paid account")
           @RequestParam(required = false)
           @Nullable String address,
       @Parameter(
@@ -213,7 +216,13 @@ class XtController implements DeclaresProblems {
           @RequestParam(required = false)
           @Nullable String hash,
       @Parameter(description = "the slot of the xT's last vote") @RequestParam(required = false)
-          @Nullable Long slot) {
+          @Nullable Long slot,
+      @Parameter(description = "the earliest time of admission, such as 2027-01-31T00:00:00Z")
+          @RequestParam(required = false)
+          @Nullable String since,
+      @Parameter(description = "the xTs were admitted before this time")
+          @RequestParam(required = false)
+          @Nullable String until) {
     if (Stream.of(signer, address, hash, slot).filter(Objects::nonNull).count() > 1) {
       throw ProblemType.INVALID_PARAMETER.exception(
           "give only one of signer, address, hash and slot");
@@ -225,7 +234,21 @@ class XtController implements DeclaresProblems {
         signer == null ? null : parameter(signer, Address::fromHex),
         address == null ? null : parameter(address, Address::fromHex),
         hash == null ? null : parameter(hash, Hash32::fromHex),
-        slot == null ? null : parameter(slot, Slot::new));
+        slot == null ? null : parameter(slot, Slot::new),
+        since == null ? null : timeOf("since", since),
+        until == null ? null : timeOf("until", until));
+  }
+
+  private static Instant timeOf(String name, String text) {
+    try {
+      if (text.matches("\\d{4}-.*")) {
+        return Instant.parse(text);
+      }
+    } catch (DateTimeParseException _) {
+      // It is refused like a time whose year is out of range.
+    }
+    throw ProblemType.INVALID_PARAMETER.exception(
+        name + " must be a time such as 2027-01-31T00:00:00Z");
   }
 
   private static List<Address> namedUser(ServerWebExchange exchange) {

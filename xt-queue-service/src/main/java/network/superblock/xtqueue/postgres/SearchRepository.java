@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.postgres;
 
+import java.time.Instant;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -7,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /**
  * Lists xTs by any combination of filters, with work that does not depend on how many are stored.
@@ -34,7 +36,8 @@ interface SearchRepository extends Repository<XtRow, Long> {
    * of a hash or a slot are sorted once, and {@code width_bucket} is a binary search of them.
    *
    * @param signer matches the xTs that this account has signed
-   * @param called also matches the committed xTs that call this account or execute its orders
+   * @param called also matches the committed xTs that call or pay this account, or execute its
+   *     orders
    * @param hash matches an xT's id, its binding hash, or the hash of one of its transactions
    * @param slot matches the xTs whose last two-phase commit started in this slot
    */
@@ -72,7 +75,7 @@ interface SearchRepository extends Repository<XtRow, Long> {
                 ORDER BY status DESC, seq DESC LIMIT 1)
               END AS at WHERE b.at IS NOT NULL OFFSET 0
             ) c
-            WHERE c.at IS NOT NULL AND matches < :limit AND steps <
+            WHERE c.at >= :first AND matches < :limit AND steps <
           """
           + MAX_STEPS
           + ") SELECT report.*, is_match, CASE WHEN steps = "
@@ -89,6 +92,25 @@ interface SearchRepository extends Repository<XtRow, Long> {
       @Nullable Long slot,
       @Nullable ChainId chain,
       @Nullable String status,
+      long first,
       long before,
       int limit);
+
+  /**
+   * Finds the first {@code seq} from which the xTs were admitted at or after a time. It bisects the
+   * primary key, which has the order of admission, and passes over xTs that were admitted twice.
+   */
+  @Query(
+      """
+      WITH RECURSIVE bounds (low, high) AS (
+        SELECT 0::bigint, coalesce(max(seq), 0) + 1 FROM xt
+        UNION ALL
+        SELECT CASE WHEN is_late THEN low ELSE middle + 1 END, CASE WHEN is_late THEN middle ELSE high END
+        FROM bounds, LATERAL (SELECT (low + high) / 2 AS middle) m, LATERAL (
+          SELECT coalesce((SELECT queued_at >= :time FROM xt WHERE seq >= middle AND NOT resent ORDER BY seq LIMIT 1), true)
+            AS is_late OFFSET 0) l
+        WHERE low < high
+      ) SELECT max(low) FROM bounds
+      """)
+  Mono<Long> firstAt(Instant time);
 }

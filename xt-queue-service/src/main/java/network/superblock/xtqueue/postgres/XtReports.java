@@ -2,6 +2,7 @@ package network.superblock.xtqueue.postgres;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Instant;
 import java.util.List;
 import network.superblock.api.Page;
 import network.superblock.api.xt.EventReport;
@@ -53,20 +54,27 @@ public final class XtReports {
       @Nullable Address signer,
       @Nullable Address account,
       @Nullable Hash32 hash,
-      @Nullable Slot slot) {
+      @Nullable Slot slot,
+      @Nullable Instant since,
+      @Nullable Instant until) {
+    var first = since == null ? Mono.just(0L) : search.firstAt(since);
+    var end = until == null ? Mono.just(Long.MAX_VALUE) : search.firstAt(until);
     var before = request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE);
     var name = status == null ? null : status.name();
     var called = status == null || status.wasCommitted() ? account : null;
-    return search
-        .search(
-            signer != null ? signer : account,
-            called,
-            hash,
-            slot == null ? null : slot.value(),
-            chain,
-            name,
-            before,
-            request.fetch())
+    return first
+        .zipWhen(_ -> end)
+        .flatMapMany(range ->
+            search.search(
+                signer != null ? signer : account,
+                called,
+                hash,
+                slot == null ? null : slot.value(),
+                chain,
+                name,
+                range.getT1(),
+                Math.min(before, range.getT2()),
+                request.fetch()))
         .collectList()
         .map(steps -> page(request, steps));
   }

@@ -147,6 +147,26 @@ class OldQueueIT {
   }
 
   @Test
+  void aRangeOfTimeFindsExactlyItsXtsWithoutReadingTheOthers() {
+    var page =
+        reports.list(
+            PageRequest.of(PAGE, null),
+            null,
+            null,
+            KEY,
+            null,
+            null,
+            null,
+            NOW.plusSeconds(100),
+            NOW.plusSeconds(106));
+
+    assertThat(DATABASE.rowsReadBy(page)).isLessThan(200);
+    assertThat(requireNonNull(page.block()).items())
+        .map(XtReport::xtId)
+        .containsExactly(id(104), id(102), id(100));
+  }
+
+  @Test
   void oneFilterFillsTheLargestPage() {
     var page = page(new Filter(null, null, null, StatusName.ABORTED), PageRequest.MAX_LIMIT, null);
 
@@ -156,9 +176,12 @@ class OldQueueIT {
   @Test
   void readsOfOneXtReadOnlyItsRows() {
     var xt = id(51);
-    var byHash = reports.list(PageRequest.of(PAGE, null), null, null, null, null, xt.hash(), null);
+    var byHash =
+        reports.list(
+            PageRequest.of(PAGE, null), null, null, null, null, xt.hash(), null, null, null);
     var bySlot =
-        reports.list(PageRequest.of(PAGE, null), null, null, null, null, null, new Slot(51));
+        reports.list(
+            PageRequest.of(PAGE, null), null, null, null, null, null, new Slot(51), null, null);
     for (var read :
         List.of(
             byHash,
@@ -210,6 +233,8 @@ class OldQueueIT {
         chain,
         filter.signer(),
         filter.account(),
+        null,
+        null,
         null,
         null);
   }

@@ -18,9 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param fillDeadline the last block timestamp at which it can be filled, in Unix seconds
  * @param status whether it is filled or refunded yet
  * @param xtId the relayer's xT that is under way or has filled the order; absent if there is none
- * @param reason why the last attempt to fill it failed, in one sentence; absent if none has, or if
- *     the order is filled
+ * @param reason the last cause for which it was not filled, in one sentence; absent if no attempt
+ *     has failed, or if the order is filled
  * @param revertData what a contract has reverted with in that attempt; absent if there is nothing
+ * @param refundProblem why the relayer cannot refund it, although its deadline has passed. Its user
+ *     can still call {@code refund}
+ * @param fillTransaction the transaction with which somebody else has filled it
+ * @param refund its refund, once the relayer has read that block
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OnchainOrderReport(
@@ -32,7 +36,10 @@ public record OnchainOrderReport(
     OrderStatus status,
     @Nullable XtId xtId,
     @Nullable String reason,
-    @Nullable Bytes revertData) {
+    @Nullable Bytes revertData,
+    @Nullable String refundProblem,
+    @Nullable Hash32 fillTransaction,
+    OrderReport.@Nullable OrderRefund refund) {
 
   /** An on-chain order is filled once or refunded once. */
   public enum OrderStatus {

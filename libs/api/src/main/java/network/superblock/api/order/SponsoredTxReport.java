@@ -8,8 +8,7 @@ import network.superblock.protocol.XtId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of a transaction that the relayer took from a wallet, to run it in a sponsored xT, and
- * has held within the last day.
+ * The status of a transaction that the relayer took from a wallet, to run it in a sponsored xT.
  *
  * @param hash the transaction's hash
  * @param held whether the relayer still holds it; otherwise a block or the mempool has it, or it

@@ -11,5 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param pausedSince when the pause began; {@code null} while there is none
  * @param traffic the registry's halt switch on L1; unless it is {@code OPEN}, no xT starts, not
  *     even a queued one
+ * @param retentionSeconds how long the queue keeps an xT after it has ended
  */
-public record AdmissionReport(boolean paused, @Nullable Instant pausedSince, XtTraffic traffic) {}
+public record AdmissionReport(
+    boolean paused,
+    @Nullable Instant pausedSince,
+    XtTraffic traffic,
+    @Nullable Long retentionSeconds) {}

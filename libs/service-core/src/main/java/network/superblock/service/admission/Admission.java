@@ -1,5 +1,6 @@
 package network.superblock.service.admission;
 
+import java.util.Set;
 import java.util.function.Function;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.http.HttpProperties;
@@ -147,9 +148,10 @@ public final class Admission implements WebFilter, Ordered {
         && request.getQueryParams().containsKey("wait");
   }
 
-  /** Returns true for every event stream except {@code xts/{xtId}/events}. */
+  /** Returns true for every event stream except those of one xT or one order. */
   private static boolean isFeed(ServerHttpRequest request) {
-    return segmentFromEnd(request, 1).equals("events") && !segmentFromEnd(request, 3).equals("xts");
+    return segmentFromEnd(request, 1).equals("events")
+        && !Set.of("xts", "orders").contains(segmentFromEnd(request, 3));
   }
 
   /** Returns a decoded path segment, as Spring matches it. The last one has the number 1. */

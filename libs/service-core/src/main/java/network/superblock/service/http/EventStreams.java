@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -77,6 +78,26 @@ public final class EventStreams {
   public <T> Flux<ServerSentEvent<T>> after(
       long id, EventHistory<T> history, NewEventSignal updates) {
     return serve(chunks(id, history, updates));
+  }
+
+  /**
+   * Streams the state of one subject: at once, and then whenever it has changed.
+   *
+   * @param read reads the state from a database; empty while the subject does not exist
+   * @param changes emits once it is subscribed to, and after each possible change
+   */
+  public <T> Flux<ServerSentEvent<T>> states(
+      String type, Mono<T> read, Flux<?> changes, Predicate<T> isFinal) {
+    return Flux.defer(() -> {
+      var last = new AtomicReference<T>();
+      EventHistory<T> latest =
+          (id, _) ->
+              read.filter(state -> !state.equals(last.getAndSet(state)))
+                  .map(state -> new StreamEvent<>(id + 1, type, state))
+                  .flux();
+      var reads = changes.map(_ -> List.<StreamEvent<T>>of());
+      return serve(until(isFinal, follow(0, shared(last, latest), reads, false)));
+    });
   }
 
   /**

@@ -69,7 +69,7 @@ class DomainRulesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"slot", "sequencer", "xtqueue", "blockstore"})
+  @ValueSource(strings = {"slot", "sequencer", "xtqueue", "blockstore", "relayer"})
   void aDomainsPackagesFormNoCycle(String service) {
     slices()
         .matching("network.superblock." + service + ".(**)")

@@ -148,7 +148,7 @@ final class BankNetwork extends TestDevnet {
         Setup.OP_STACK,
         options(data).client(RollupClient.OP_STACK, RollupClient.GETH),
         data,
-        service -> started.add(service.label()) ? service.builtIn(checkout) : service,
+        service -> started.add(service.label()) ? asReleased(service).builtIn(checkout) : service,
         network -> {
           network.labels.forEach((name, label) ->
               network.operations.put(
@@ -159,6 +159,13 @@ final class BankNetwork extends TestDevnet {
                   }));
           test.accept(network);
         });
+  }
+
+  /** Leaves out the settings that the last release would refuse as unknown. */
+  private static ServiceSpec asReleased(ServiceSpec service) {
+    var settings = new LinkedHashMap<>(service.settings());
+    settings.keySet().removeIf(it -> it.matches("relayer\\.(queue|sequencers\\..*)"));
+    return new ServiceSpec(service.label(), service.program(), service.port(), settings);
   }
 
   private static void start(

@@ -87,10 +87,10 @@ final class ReplicatedStores implements AutoCloseable {
   private static String linkOf(ServiceSpec service, String setting) {
     return switch (setting) {
       case "superblock.l1.url" -> "l1";
-      case "superblock.sequencer.publisher", "relayer.network" -> "services";
+      case "superblock.sequencer.publisher" -> "services";
       case "superblock.sequencer.node", "superblock.sequencer.engine" ->
           service.label().endsWith("-" + TestDevnet.A) ? "client-A" : "client-B";
-      default -> "verifiers";
+      default -> service.program() == Program.RELAYER_SERVICE ? "services" : "verifiers";
     };
   }
 

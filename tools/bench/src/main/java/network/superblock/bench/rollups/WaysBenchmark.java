@@ -40,6 +40,7 @@ public record WaysBenchmark(String name, RollupClient client, MarketOptions opti
           new Way("swap.key", "a swap by key", TraderRole.SWAPPER),
           new Way("swap.order", "a swap by order", TraderRole.RELAYED_SWAPPER),
           new Way("swap.wallet", "a swap by wallet", TraderRole.SPONSORED_SWAPPER),
+          new Way("swap.onchain", "a swap by on-chain order", TraderRole.ONCHAIN_SWAPPER),
           new Way("route.key", "a route by key", TraderRole.SELF_SIGNED_ROUTE_SWAPPER),
           new Way("route.order", "a route by order", TraderRole.ROUTED_SWAPPER),
           new Way("route.wallet", "a route by wallet", TraderRole.SPONSORED_ROUTE_SWAPPER),

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.superblock.api.block.VerifyingClientReport;
 import network.superblock.api.network.HealthReport;
 import network.superblock.api.network.NetworkReport;
@@ -16,6 +18,7 @@ import network.superblock.cli.command.Finding;
 import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.command.UnreachableException;
+import network.superblock.client.ActuatorApi;
 import network.superblock.client.ApiException;
 import network.superblock.clients.execution.opstack.OpVersions;
 import network.superblock.ethereum.Address;
@@ -28,6 +31,8 @@ final class NetworkChecks {
 
   /** The ether balance below which {@code doctor} reports an account as out of funds. */
   private static final double MIN_ETHER = 0.001;
+
+  private static final double OVERDUE_SECONDS = 300;
 
   private static final String NO_PROGRESS = "blocks are stalled, are not accepted, or hold no xTs";
 
@@ -226,9 +231,26 @@ final class NetworkChecks {
           var terms = relayer.call(client -> client.relayer().terms());
           var senders = terms.senders().stream().map(Address::toString).toList();
           return terms.chains().stream()
-              .map(chain -> relayerFunds(relayer, chain, senders))
+              .flatMap(chain ->
+                  Stream.concat(
+                      Stream.of(relayerFunds(relayer, chain, senders)),
+                      refunds(relayer, chain).stream()))
               .toList();
         });
+  }
+
+  /** Checks for overdue refunds. A user can cause one, so it is only a warning. */
+  private static Optional<Finding> refunds(NamedService relayer, long chain) {
+    var subject = "the relayer's refunds on rollup " + chain;
+    return unlessAbsent(
+            relayer, it -> it.metric("superblock.relayer.overdue", "chain:" + chain).value())
+        .map(seconds ->
+            seconds <= OVERDUE_SECONDS
+                ? Finding.good(subject, "are on time")
+                : Finding.warning(
+                    subject,
+                    "are up to %d minutes overdue".formatted(seconds.longValue() / 60),
+                    "the relayer's log names the order and the cause; see docs/operators/alerts.md#refundoverdue"));
   }
 
   private static Finding relayerFunds(NamedService relayer, long chain, List<String> senders) {
@@ -343,9 +365,13 @@ final class NetworkChecks {
 
   /** Fetches one of a service's health checks, or returns empty if it has no such check. */
   private static Optional<HealthReport> findHealth(NamedService service, String check) {
+    return unlessAbsent(service, it -> passed(service, it.health(check)));
+  }
+
+  private static <T> Optional<T> unlessAbsent(NamedService service, Function<ActuatorApi, T> read) {
     return service.callActuator(it -> {
       try {
-        return Optional.of(passed(service, it.health(check)));
+        return Optional.of(read.apply(it));
       } catch (ApiException.Refused e) {
         if (e.problem().status() == 404) {
           return Optional.empty();

@@ -4,16 +4,18 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import network.superblock.api.xt.EventReport;
 import network.superblock.api.xt.SignedCancellation;
 import network.superblock.cli.command.KeyFiles;
-import network.superblock.cli.command.LimitOption;
 import network.superblock.cli.command.NetworkOption;
 import network.superblock.cli.command.Output;
+import network.superblock.ethereum.Address;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.CancellationSignature;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,8 +77,30 @@ public final class XtCommand {
     output.print(queue.callWithLongTimeout(client -> client.xts().cancel(xt, signed)));
   }
 
-  @Command(name = "list", description = "Lists the latest xTs.")
-  void list(@Mixin LimitOption limit, @Mixin NetworkOption network, @Mixin Output output) {
-    output.print(network.queue().call(client -> client.xts().list(limit.value(), null)));
+  @Command(name = "list", description = "Lists xTs, newest first.")
+  void list(
+      @Option(
+              names = "--address",
+              paramLabel = "<address>",
+              description = "only those that this account has sent, or that call or pay it")
+          @Nullable Address address,
+      @Option(
+              names = "--since",
+              paramLabel = "<time>",
+              description = "the earliest admission, such as 2027-01-31 or 2027-01-31T12:00:00Z")
+          @Nullable Instant since,
+      @Option(
+              names = "--until",
+              paramLabel = "<time>",
+              description = "only those admitted before this time")
+          @Nullable Instant until,
+      @Mixin PageOptions page,
+      @Mixin NetworkOption network,
+      @Mixin Output output) {
+    page.print(
+        network
+            .queue()
+            .call(it -> it.xts().between(since, until, address, page.limit(), page.cursor())),
+        output);
   }
 }

@@ -119,6 +119,7 @@ class DoctorCommandTest {
                 Address.ZERO, Address.ZERO, List.of(), List.of(1L), List.of(), false, senders)));
     actuator(
         "relayer-service", "metrics/superblock.relayer.affordable.orders?tag=chain:1", gauge(0.0));
+    actuator("relayer-service", "metrics/superblock.relayer.overdue?tag=chain:1", gauge(0.0));
 
     assertThat(
             bad(
@@ -132,6 +133,30 @@ class DoctorCommandTest {
                 + " sequencer-1 has reached its node",
             "the relayer's poorest key on rollup 1 has ether for 0 orders: send ether on that"
                 + " rollup to each of %s, %s".formatted(senders.get(0), senders.get(1)));
+  }
+
+  @Test
+  void warnsOfARefundThatIsMoreThanFiveMinutesOverdue() {
+    var terms =
+        new RelayerTerms(
+            Address.ZERO, Address.ZERO, List.of(), List.of(1L, 2L), List.of(), false, List.of());
+    responses.put("/api/v1/relayer", StubResponses.json(terms));
+    for (var chain : List.of(1, 2)) {
+      actuator(
+          "relayer-service",
+          "metrics/superblock.relayer.affordable.orders?tag=chain:" + chain,
+          gauge(99.0));
+      actuator(
+          "relayer-service",
+          "metrics/superblock.relayer.overdue?tag=chain:" + chain,
+          gauge(300.0 * chain));
+    }
+    var network = ApiJson.MAPPER.readValue(StubResponses.network(true), NetworkReport.class);
+
+    assertThat(NetworkChecks.of(url(), network))
+        .filteredOn(it -> it.subject().contains("refunds"))
+        .map(Finding::what)
+        .containsExactly("are on time", "are up to 10 minutes overdue");
   }
 
   @Test

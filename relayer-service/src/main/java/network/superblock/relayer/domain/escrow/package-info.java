@@ -1,0 +1,2 @@
+/** Finds on-chain orders, and decides when each is filled or refunded. */
+package network.superblock.relayer.domain.escrow;

@@ -1,0 +1,2 @@
+/** Holds the relayer's signing keys, and reads their balances. */
+package network.superblock.relayer.keys;

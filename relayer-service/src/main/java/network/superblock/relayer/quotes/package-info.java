@@ -1,0 +1,2 @@
+/** Simulates orders that are not authorized yet, and states their fees. */
+package network.superblock.relayer.quotes;
