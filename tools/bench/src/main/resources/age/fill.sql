@@ -56,15 +56,15 @@ SELECT s + (chain - 70001) * 3 + step, began - bench.age(s), (ARRAY['ACCEPTED', 
 FROM bench.fill, generate_series(:first, :last) s, generate_series(70001, 70002) chain, generate_series(1, 3) step
 WHERE s % 8 = 0;
 
--- The relayer keeps its third of the xTs for a day. Half are orders, and half are sponsored transactions.
+-- The relayer has sent a third of the xTs. Half are orders, and half are sponsored transactions.
 INSERT INTO relayer_service.relay (id, kind, chain, account, nonce, version, caller, status, open, aborts, cost,
   received_at, give_up_at, xt, changed_at, request, signed_xt)
 SELECT bench.hash(s, 'relay'), CASE WHEN s % 2 = 0 THEN 'ORDER' ELSE 'SPONSORED' END, chains[1], bench.signer(s + 1), s, 3,
   CASE WHEN s % 2 = 1 AND bench.age(s) < '1 hour' THEN '10.0.0.' || s % 250 ELSE '' END,
   CASE WHEN s % 2 = 0 THEN 'COMMITTED' ELSE 'ENDED' END, false, 0, json_build_object(chains[1], 1000, chains[2], 1000),
-  began - bench.age(s), began - bench.age(s), bench.hash(s, 'id'), began - bench.age(s), '', ''
+  began - bench.age(s), began - bench.age(s) + '1 hour', bench.hash(s, 'id'), began - bench.age(s), '', ''
 FROM bench.fill, bench.xt, generate_series(:first, :last) s
-WHERE NOT is_aborted AND s % 3 = 0 AND bench.age(s) < '23 hours' ON CONFLICT DO NOTHING;
+WHERE NOT is_aborted AND s % 3 = 0 ON CONFLICT DO NOTHING;
 
 -- These superblocks have negative slots and numbers, below the real ones. The API cannot return them.
 INSERT INTO superblock_service.superblock (slot, number, hash, parent_hash, blocks_root, xts_hash, roll_backs, status,

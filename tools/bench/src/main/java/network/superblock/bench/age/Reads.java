@@ -6,6 +6,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,8 @@ final class Reads {
           "xts?cursor={oldXts}",
           "xts?address={token}&cursor={oldXts}",
           "xts?address=0x" + "00".repeat(20),
+          "xts?limit=10&until={oldTime}",
+          "xts?limit=10&address={token}&since={oldTime}",
           "xts/{xt}",
           "xts/{xt}/calls",
           "xts/{xt}/events",
@@ -57,6 +60,8 @@ final class Reads {
           "superblocks/{unknown}",
           "superblocks/1/proofs/{chain}",
           "superblocks/events",
+          "orders?limit=1&user={user}",
+          "orders/{unknown}",
           "relayer/transactions/{unknown}");
 
   private final DevnetProcess devnet;
@@ -113,6 +118,13 @@ final class Reads {
             hex(
                 "SELECT hash FROM xt_queue_service.xt_transaction WHERE xt = %d LIMIT 1"
                     .formatted(old))),
+        Map.entry(
+            "oldTime",
+            Instant.ofEpochSecond(
+                    stores.number(
+                        "SELECT extract(epoch FROM queued_at)::bigint FROM xt_queue_service.xt WHERE seq = "
+                            + old))
+                .toString()),
         Map.entry("unknown", "0x" + "ab".repeat(32)),
         Map.entry("block", "" + old / 8),
         Map.entry("oldXts", Cursor.of(old).text()),
