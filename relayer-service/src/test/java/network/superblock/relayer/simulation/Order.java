@@ -16,6 +16,10 @@ final class Order {
     HONEST,
     /** The order always misses its minimum, and its refund pays for itself. */
     SLIPPING,
+    /**
+     * Like a slipping one, but its refund may need the most gas, and pays for that at any price.
+     */
+    COSTLY,
     /** One of a user's many orders, which pay one wei or take seconds to fail. */
     FLOODING,
     /** The user accepts a refund in an estimate, and burns all its gas in a block. */

@@ -57,6 +57,8 @@ final class RelayerProcess {
   /** Whether the process crashes within one of its next writes. */
   boolean isDoomed;
 
+  private boolean knowsBaseFee;
+
   RelayerProcess(RelayerSimulation world) {
     this.world = world;
     this.time = world.time;
@@ -71,6 +73,7 @@ final class RelayerProcess {
     step(() -> domain.tick(time.now()));
     if (rollup.outages.get() == 0) {
       tell(new BaseFeeRead(Rollup.CHAIN, Wei.of(rollup.baseFee())));
+      knowsBaseFee = true;
       scan();
     }
   }
@@ -127,10 +130,7 @@ final class RelayerProcess {
       case RelayEffect.Prepare it -> {
         var order = world.orders.get(it.relay().id());
         var isFlood = order != null && order.kind == Order.Kind.FLOODING;
-        assertThat(
-                !isFlood
-                    || requireNonNull(order).fee.bitLength() > 1
-                    || time.now().isBefore(time.disturbedUntil()))
+        assertThat(!isFlood || requireNonNull(order).fee.bitLength() > 1 || !knowsBaseFee)
             .as("an order of one wei needs no simulation")
             .isTrue();
         call(isFlood ? 15_000 : 150, () -> queue.prepare(it));
@@ -201,6 +201,11 @@ final class RelayerProcess {
             var state = rollup.inspect(round);
             time.within(100, () -> tell(state));
           });
+    } else if (effect instanceof EscrowEffect.CountRefund it
+        && it.outcome() == EscrowEffect.RefundOutcome.OVER_BUDGET) {
+      assertThat(requireNonNull(world.orders.get(it.order())).kind)
+          .as("the kind of an order whose fee covers its refund, but which gets none")
+          .isNotEqualTo(Order.Kind.COSTLY);
     } else if (effect instanceof EscrowEffect.Send(var refunds)) {
       for (var refund : refunds) {
         assertThat(world.queue.committed)

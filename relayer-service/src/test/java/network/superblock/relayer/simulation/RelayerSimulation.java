@@ -120,6 +120,7 @@ final class RelayerSimulation {
         20,
         () -> open(Kind.HONEST, newUser(), FEE, REFUND_FEE).failuresLeft = time.random.nextInt(3));
     time.sometimes(10, () -> open(Kind.SLIPPING, newUser(), FEE, REFUND_FEE));
+    time.within(120_000, () -> open(Kind.COSTLY, newUser(), FEE, 10 * REFUND_FEE));
     time.sometimes(2, () -> takeBackLater(open(Kind.REFUSING, newUser(), FEE, REFUND_FEE)));
     time.sometimes(4, this::openForeign);
     time.within(60_000, this::flood);
@@ -265,7 +266,7 @@ final class RelayerSimulation {
             default -> Escrow.OPEN;
           };
       assertThat(reported).as("the report of %s", order).isEqualTo(order.escrow);
-      if (order.kind == Kind.HONEST || order.kind == Kind.SLIPPING) {
+      if (Set.of(Kind.HONEST, Kind.SLIPPING, Kind.COSTLY).contains(order.kind)) {
         assertThat(order.escrow)
             .as("%s", report)
             .isEqualTo(order.kind == Kind.HONEST ? Escrow.FILLED : Escrow.REFUNDED);

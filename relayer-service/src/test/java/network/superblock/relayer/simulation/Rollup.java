@@ -235,7 +235,10 @@ final class Rollup {
     var burns = order.kind == Order.Kind.BURNING;
     return new Inspection(
         order.escrow,
-        works ? OptionalLong.of(burns ? RefundCost.MAX_GAS : REFUND_GAS) : OptionalLong.empty(),
+        works
+            ? OptionalLong.of(
+                burns || order.kind == Order.Kind.COSTLY ? RefundCost.MAX_GAS : REFUND_GAS)
+            : OptionalLong.empty(),
         burns);
   }
 }

@@ -146,10 +146,15 @@ final class RefundLedger {
   }
 
   /** Says whether a refund fits its budget, in place of the earlier ones with its nonce. */
-  Budget.Verdict check(Refund refund, Instant now) {
+  boolean fits(Refund refund, Instant now) {
     // A refund that pays for itself needs only some rest, so that no gas price rules it out.
     var cost = refund.pool() == Pool.SUBSIDY ? refund.maxCost() : Wei.of(1);
-    return budgetOf(refund.pool()).check(Nonce.of(refund), refund.user().toString(), cost, now);
+    var verdict =
+        budgetOf(refund.pool()).check(Nonce.of(refund), refund.user().toString(), cost, now);
+    // A reorg can put more than a user's share at risk, which only mining these refunds can end.
+    var isRepeated = withNonceOf(refund).stream().anyMatch(it -> it.order().equals(refund.order()));
+    return verdict == Budget.Verdict.FITS
+        || (isRepeated && verdict == Budget.Verdict.SHARE_USED_UP);
   }
 
   private void countRevert(Refund refund, int change) {

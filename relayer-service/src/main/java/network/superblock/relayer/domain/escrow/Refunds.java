@@ -30,7 +30,6 @@ import network.superblock.relayer.domain.escrow.EscrowedOrder.Deposit;
 import network.superblock.relayer.domain.escrow.Refund.Pool;
 import network.superblock.relayer.domain.keys.KeyPool;
 import network.superblock.relayer.domain.relay.RelayLifecycle;
-import network.superblock.relayer.domain.terms.Budget;
 import network.superblock.relayer.domain.terms.Terms;
 
 /**
@@ -241,8 +240,9 @@ public final class Refunds {
           "The refund would fail, as it does if the user refuses ether or the token has frozen the user");
     }
     // With one refund at a time, a user who makes them revert is stopped after the second.
-    if (ledger.latest().stream()
-        .anyMatch(it -> it.user().equals(order.user()) && it.nonce() != nonce)) {
+    // A reorg can leave a user with two, and neither may block the other's replacement.
+    var own = ledger.latest().stream().filter(it -> it.user().equals(order.user())).toList();
+    if (!own.isEmpty() && own.stream().noneMatch(it -> it.nonce() == nonce)) {
       return Optional.empty();
     }
     if (ledger.revertsOf(order.user(), now) >= EscrowLifecycle.MAX_REVERTS) {
@@ -253,7 +253,7 @@ public final class Refunds {
     }
     var refund = refundOf(order, nonce, number, inspection, fee, state, now);
     var isUnpaid = refund.pool() == Pool.SUBSIDY;
-    if ((order.isOwn() || !isUnpaid) && ledger.check(refund, now) == Budget.Verdict.FITS) {
+    if ((order.isOwn() || !isUnpaid) && ledger.fits(refund, now)) {
       return Optional.of(refund);
     }
     if (isBatchOpen && !isUnpaid) {
