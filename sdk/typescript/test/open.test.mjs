@@ -269,7 +269,10 @@ test("a wait takes the relayer's reports from one stream", async (t) => {
   const order = await build();
   await open(order);
   let events;
-  routes[`orders/${order.orderId}/events`] = () => (response) => stream([{ status: 'OPEN' }])(events = response);
+  routes[`orders/${order.orderId}/events`] = () => (response) => {
+    events = response;
+    stream([{ status: 'OPEN' }])(events);
+  };
 
   const waiting = client.waitForOpenOrder(order);
   await until(() => events);
