@@ -13,6 +13,7 @@ import static network.superblock.xtqueue.Wallet.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -172,6 +173,7 @@ class SearchIT {
     for (var i = 0; i < 4; i++) {
       all.add(started(wallet.xt(A, B)));
       commit(all.getLast());
+      scene.network.clock().advance(Duration.ofMillis(1));
     }
     var since = xts.get(all.get(1)).queuedAt();
     var until = xts.get(all.get(3)).queuedAt();
