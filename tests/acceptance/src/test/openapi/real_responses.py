@@ -71,7 +71,7 @@ def run(xt, until):
     return ask("/api/v1/xts/{xtId}").json()
 
 
-streams = [follow(path) for path in document["paths"] if path.endswith("/events") and "Id}" not in path]
+streams = [follow(path) for path in document["paths"] if path.endswith("/events") and "Id}/events" not in path]
 try:
     ask("/api/v1/admission/pause", "post")
 finally:

@@ -191,7 +191,7 @@ class AdmissionIT {
         if (operation.getValue().has("operationId")) {
           var isFeed =
               operation.getValue().at("/responses/200/content").has("text/event-stream")
-                  && !path.getKey().contains("{xtId}");
+                  && !path.getKey().contains("Id}/events");
           var method = operation.getKey().toUpperCase(Locale.ROOT);
           routes.add(new Route(console, method, fill(path), isFeed));
         }
