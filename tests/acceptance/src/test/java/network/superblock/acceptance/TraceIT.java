@@ -11,14 +11,15 @@ import network.superblock.acceptance.Spans.TracedSpan;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.service.tracing.XtTracer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** One trace for an xT, whichever services it passes. */
+/**
+ * One trace for an xT, whichever services it passes. A vote names only one xT of a bundle, so this
+ * class runs alone.
+ */
 @Timeout(240)
 @WholeNetwork
-@Tag(WholeNetwork.CONCURRENT)
 class TraceIT {
 
   private final WatchedDevnet network;
