@@ -58,11 +58,11 @@ class CallsIT {
   void aTokenMovesToItsPeerWithinTheMintLimit() {
     var receiver = DevKey.named("receiver of a transfer").address();
 
-    var refused = console.xts().prepare(token.transfer(receiver, MINT_LIMIT + 1));
+    var refused = network.prepare(token.transfer(receiver, MINT_LIMIT + 1));
     assertRevertsOnB(refused.reason(), "MintLimitExceeded(uint256,int256,uint256)");
 
     var calls = token.transfer(receiver, 100);
-    var prepared = console.xts().prepare(calls);
+    var prepared = network.prepare(calls);
     var xt = TestDevnet.signerOf(sender).sign(calls, prepared);
     assertThat(requireNonNull(prepared.legs()).get(1).transactions().getFirst().to())
         .isEqualToIgnoringCase(CallRouterContract.address(MAILBOX).toString());

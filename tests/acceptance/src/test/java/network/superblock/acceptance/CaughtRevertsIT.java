@@ -73,7 +73,7 @@ class CaughtRevertsIT {
       var calls =
           UnsignedXt.of(
               A, UnsignedCall.of(owner.address(), Multicall3.ADDRESS, readAndPost(reader)));
-      var xt = TestDevnet.signerOf(owner).sign(calls, network.console().xts().prepare(calls));
+      var xt = TestDevnet.signerOf(owner).sign(calls, network.prepare(calls));
 
       network.waitFor(network.console().submit(xt), INCLUDED);
 
@@ -161,7 +161,7 @@ class CaughtRevertsIT {
                     owner.address(),
                     ROUTER,
                     call("post(uint256,address,bytes)", B.value(), hook, word(slots))));
-    var quote = requireNonNull(network.console().xts().prepare(filling.apply(20)).quote());
+    var quote = requireNonNull(network.prepare(filling.apply(20)).quote());
 
     var starved = network.waitFor(submit(filling.apply(60).withQuote(quote)), StatusName.ABORTED);
 
@@ -171,7 +171,7 @@ class CaughtRevertsIT {
 
   private XtId submit(UnsignedXt calls) {
     var console = network.console();
-    return console.submit(TestDevnet.signerOf(owner).sign(calls, console.xts().prepare(calls)));
+    return console.submit(TestDevnet.signerOf(owner).sign(calls, network.prepare(calls)));
   }
 
   private Bytes readAndPost(Address reader) {

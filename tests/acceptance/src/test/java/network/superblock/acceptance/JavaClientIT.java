@@ -116,8 +116,8 @@ class JavaClientIT {
     var transfer = TokenContract.crosschainTransfer(B, from, BigInteger.ONE);
     var calls =
         UnsignedXt.of(A, UnsignedXt.UnsignedCall.of(from, RollupView.CONTRACTS.token(), transfer));
-    var signed = TestDevnet.signerOf(user).sign(calls, xts.prepare(calls));
-    assertThat(xts.simulate(XtSubmission.of(signed)).wouldCommit()).isTrue();
+    var signed = TestDevnet.signerOf(user).sign(calls, network.prepare(calls));
+    assertThat(network.simulate(signed).wouldCommit()).isTrue();
     var events = xts.events().cache();
     events.blockFirst(LIMIT);
     var id = client.submit(signed);

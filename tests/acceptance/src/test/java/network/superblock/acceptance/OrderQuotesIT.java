@@ -11,7 +11,6 @@ import java.util.List;
 import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.order.UnsignedOrder.Minimum;
 import network.superblock.api.xt.XtReason;
-import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.Multicall3;
 import network.superblock.contracts.OrdersContract;
@@ -36,12 +35,12 @@ class OrderQuotesIT {
   private static final Address BRIDGE = BridgeContract.address(MAILBOX);
   private static final Address ORDERS = OrdersContract.address(MAILBOX);
 
-  private final SuperblockClient console;
+  private final TestDevnet network;
   private final TokenPair token;
   private final Address user;
 
   OrderQuotesIT(TestDevnet network) {
-    this.console = network.console();
+    this.network = network;
     this.token = new TokenPair(network, network.newUser(), 500);
     this.user = token.newWallet(100).address();
   }
@@ -56,7 +55,7 @@ class OrderQuotesIT {
       assertMissed(order, minimum(B, Address.ZERO, 1), 0);
       assertMissed(order, minimum(B, Address.fromHex("ee".repeat(20)), 1), 0);
     }
-    assertThat(console.relayer().quote(signed.withReceive(minimum(B, token.on(B), 10))).quote())
+    assertThat(network.quote(signed.withReceive(minimum(B, token.on(B), 10))).quote())
         .as("the reusable quote")
         .isNotNull();
   }
@@ -85,7 +84,7 @@ class OrderQuotesIT {
         safe = withoutValue(safe);
         unsafe = withoutValue(unsafe);
       }
-      assertThat(console.relayer().quote(safe.asOnchain()).refundFee()).isNotNull();
+      assertThat(network.quote(safe.asOnchain()).refundFee()).isNotNull();
       assertThat(reasonOf(unsafe.asOnchain()).summary()).contains("outside an xT");
     }
   }
@@ -110,7 +109,7 @@ class OrderQuotesIT {
   }
 
   private void assertMet(UnsignedOrder order, Minimum minimum) {
-    assertThat(console.relayer().quote(order.withReceive(minimum)).fee()).isNotNull();
+    assertThat(network.quote(order.withReceive(minimum)).fee()).isNotNull();
   }
 
   private void assertMissed(UnsignedOrder order, Minimum minimum, long received) {
@@ -127,7 +126,6 @@ class OrderQuotesIT {
 
   private XtReason reasonOf(UnsignedOrder order) {
     return requireNonNull(
-        ProblemAssertions.assertRefused(() -> console.relayer().quote(order), 422, "would-fail")
-            .reason());
+        ProblemAssertions.assertRefused(() -> network.quote(order), 422, "would-fail").reason());
   }
 }

@@ -125,8 +125,7 @@ class ReceiversIT {
                 BRIDGE,
                 call("introduce(uint256,address)", B.value(), token.on(A))));
     network.waitFor(
-        console.submit(
-            TestDevnet.signerOf(owner).sign(introduce, console.xts().prepare(introduce))),
+        console.submit(TestDevnet.signerOf(owner).sign(introduce, network.prepare(introduce))),
         INCLUDED);
     var wrapper = console.rollup(B).read(BRIDGE, BridgeContract.wrapperOf(A, token.on(A)));
 
@@ -169,7 +168,7 @@ class ReceiversIT {
     LongFunction<UnsignedXt> paying =
         accounts -> onB(UnsignedCall.of(owner.address(), payroll, AbiWord.of(accounts).bytes()));
 
-    assertThat(console.xts().prepare(paying.apply(128)).wouldCommit()).isTrue();
+    assertThat(network.prepare(paying.apply(128)).wouldCommit()).isTrue();
     assertThat(prepare(paying.apply(129)).summary()).contains("at most 128 accounts");
   }
 
@@ -195,7 +194,7 @@ class ReceiversIT {
   private XtRequest firstTransfer(DevKey user, Address asset) {
     var send = BridgeContract.send(B, asset, BigInteger.ONE, user.address());
     var calls = UnsignedXt.of(A, UnsignedCall.of(user.address(), BRIDGE, send));
-    return TestDevnet.signerOf(user).sign(calls, console.xts().prepare(calls));
+    return TestDevnet.signerOf(user).sign(calls, network.prepare(calls));
   }
 
   /** A token refuses this receiver when it arrives, and the queue refuses a plain transfer. */
@@ -220,7 +219,7 @@ class ReceiversIT {
   }
 
   private XtReason prepare(UnsignedXt xt) {
-    var prepared = console.xts().prepare(xt);
+    var prepared = network.prepare(xt);
     assertThat(prepared.wouldCommit()).isFalse();
     return requireNonNull(prepared.reason());
   }

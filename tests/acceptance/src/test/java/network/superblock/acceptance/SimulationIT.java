@@ -13,7 +13,6 @@ import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtQuote;
 import network.superblock.api.xt.XtQuote.QuotedGas;
 import network.superblock.api.xt.XtReason;
-import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.ReusableQuote;
 import network.superblock.client.XtException;
 import network.superblock.contracts.Multicall3;
@@ -118,6 +117,6 @@ class SimulationIT {
 
   /** Returns the report of a simulation, which must not be refused. */
   private SimulationReport simulated(XtRequest xt) {
-    return network.queue().xts().simulate(XtSubmission.of(xt));
+    return network.simulate(xt);
   }
 }

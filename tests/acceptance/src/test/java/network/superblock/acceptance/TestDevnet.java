@@ -19,9 +19,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import network.superblock.api.block.BlockReport;
+import network.superblock.api.order.OrderQuote;
+import network.superblock.api.order.UnsignedOrder;
 import network.superblock.api.superblock.SuperblockReport;
 import network.superblock.api.xt.EventReport;
+import network.superblock.api.xt.PreparedXt;
+import network.superblock.api.xt.SimulationReport;
 import network.superblock.api.xt.StatusResponse;
+import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.BlockApi;
@@ -275,6 +280,21 @@ public class TestDevnet implements AutoCloseable {
       xt.add(chain, user.signingKey(), call);
     }
     waitFor(submit(xt.sign()), StatusName.INCLUDED);
+  }
+
+  /**
+   * Prepares calls as soon as the queue is not overloaded, which a class beside this one can cause.
+   */
+  PreparedXt prepare(UnsignedXt calls) {
+    return console.withBackOff(() -> console.xts().prepare(calls));
+  }
+
+  SimulationReport simulate(XtRequest xt) {
+    return console.withBackOff(() -> console.xts().simulate(XtSubmission.of(xt)));
+  }
+
+  OrderQuote quote(UnsignedOrder order) {
+    return console.withBackOff(() -> console.relayer().quote(order));
   }
 
   /** Submits a new xT, which the queue must take as soon as it is not overloaded. */
