@@ -31,7 +31,7 @@ public final class Relayer {
   public static final Duration TICK = Duration.ofMillis(250);
 
   /**
-   * What the relayer has stored.
+   * The stored state from which the relayer starts.
    *
    * @param relays the open relays, the sponsored ones that have closed within the budget's period,
    *     and the committed fills of {@code orders}; oldest first

@@ -157,7 +157,7 @@ class OrderHistoryController {
   private OrderReport reportOf(OrderHistory.Entry it) {
     var isFilled = it.status() == OrderStage.FILLED;
     var summary = Optional.ofNullable(it.summary()).map(OrderSummary::new);
-    // Whoever knew what a signed order is about to do could trade ahead of it.
+    // A signed order's amounts would let anybody front-run it.
     var isSecret =
         it.kind() == OrderKind.SIGNED
             && !isFilled

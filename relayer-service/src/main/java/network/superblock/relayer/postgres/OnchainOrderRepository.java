@@ -28,7 +28,10 @@ public interface OnchainOrderRepository extends Repository<OnchainOrderRow, Hash
   /** An order that was just found. */
   record NewOrder(@JsonUnwrapped OnchainOrderRow row, Hash32 openingTx, Bytes event) {}
 
-  /** What a fill needs of an order: its contract, and the data of its {@code Open} event. */
+  /**
+   * The parts of an order that its fill needs: its contract, and the data of its {@code Open}
+   * event.
+   */
   record Opening(Address contract, Bytes event) {}
 
   /** The transaction that has closed an order. A fill has no amounts. */

@@ -71,7 +71,7 @@ public record OrderReport(
   }
 
   /**
-   * What an order pays and must receive. Amounts are in their tokens' smallest units, and the zero
+   * An order's input, fees and minimum. Amounts are in their tokens' smallest units, and the zero
    * address stands for ether.
    *
    * @param token the input

@@ -7,8 +7,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 
 /**
- * What the service does for on-chain orders. It stores all changes of a step before it runs any of
- * the step's other effects.
+ * An action of the service for on-chain orders. The service stores all changes of a step before it
+ * runs any of the step's other effects.
  */
 public sealed interface EscrowEffect {
 

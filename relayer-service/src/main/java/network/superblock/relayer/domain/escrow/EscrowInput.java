@@ -9,7 +9,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Wei;
 
-/** What a rollup has told the relayer about on-chain orders. */
+/** A rollup's news about on-chain orders. */
 public sealed interface EscrowInput {
 
   /** New blocks have opened and closed orders, in this order. */

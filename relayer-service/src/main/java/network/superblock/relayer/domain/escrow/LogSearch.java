@@ -20,7 +20,7 @@ public final class LogSearch {
    */
   private static final int RECENT = 8;
 
-  /** What the caller does next. */
+  /** The next step of the search, which the caller runs. */
   public sealed interface Step {}
 
   /** All blocks up to the head are searched. */

@@ -7,7 +7,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.relayer.domain.terms.FeeOffer;
 
 /**
- * What a request offers for an xT. The three ways of sending differ only in this.
+ * A request's offer for an xT. The three ways of sending differ only in this.
  *
  * @param fee what an order pays; empty for a transaction, for which the sponsor pays
  * @param chains the rollups that its xT is known to use before a simulation
@@ -17,8 +17,8 @@ public record Authorization(
     Optional<FeeOffer> fee, Set<ChainId> chains, SkipRule.Quote quote, Payload payload) {
 
   /**
-   * What is stored with a request, for its next xT and for its report. An empty part leaves the
-   * stored one as it is.
+   * The data that is stored with a request, for its next xT and for its report. An empty part
+   * leaves the stored one as it is.
    *
    * @param request a signed order as JSON, or a raw transaction
    * @param spender the address of an order's contract

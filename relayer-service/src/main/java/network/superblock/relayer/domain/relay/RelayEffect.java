@@ -8,8 +8,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 
 /**
- * What the service does for a request. It stores all changes of a step before it runs any of the
- * step's other effects.
+ * An action of the service for a request. The service stores all changes of a step before it runs
+ * any of the step's other effects.
  */
 public sealed interface RelayEffect {
 

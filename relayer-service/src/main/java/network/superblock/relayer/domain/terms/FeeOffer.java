@@ -6,7 +6,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 
 /**
- * What an order pays for its xT.
+ * The fee that an order offers for its xT.
  *
  * @param chain the rollup on which the order begins
  * @param relayer the account that gets the fee
