@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import network.superblock.messages.Topic;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.messages.log.ReceivedRecord;
@@ -68,7 +69,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record Notified(StoredWork kind) implements Input {}
 
-  private record TaskEnded(PlanningTaskRunner.Result result) implements Input {}
+  private record TaskEnded(OfferWriter startedBy, PlanningTaskRunner.Result result)
+      implements Input {}
 
   private record HeldBackChecked() implements Input {}
 
@@ -79,7 +81,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private final QueueStore store;
   private final TopicClients topics;
-  private final OfferWriter offers;
+  private final Supplier<OfferWriter> newOffers;
   private final PlanningTaskRunner tasks;
   private final SharedOverload overload;
   private final HeldBackChecks heldBack;
@@ -90,6 +92,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private final Disposable.Swap checking = Disposables.swap();
 
   private final XtRebuilder rebuilder;
+  private OfferWriter offers;
   private boolean isBacklogRead;
   private boolean isChecking;
   private int planningTasks;
@@ -130,18 +133,20 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     this.clock = clock;
     this.meters = meters;
     this.lease = store.takeOver();
-    this.offers =
-        new OfferWriter(
-            offerRows,
-            store,
-            work,
-            prepared,
-            this::failedSoloSimulation,
-            lease,
-            offerTopic,
-            queue.offerRules(),
-            haltSwitch,
-            meters);
+    this.newOffers =
+        () ->
+            new OfferWriter(
+                offerRows,
+                store,
+                work,
+                prepared,
+                this::failedSoloSimulation,
+                lease,
+                offerTopic,
+                queue.offerRules(),
+                haltSwitch,
+                meters);
+    this.offers = newOffers.get();
     this.position = lease.position();
   }
 
@@ -228,8 +233,10 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
           work.add(kind);
           needsRefill = true;
         }
-        case TaskEnded(var result) -> {
-          offers.ended(result, clock.instant());
+        case TaskEnded(var startedBy, var result) -> {
+          if (startedBy.equals(offers)) {
+            offers.ended(result, clock.instant());
+          }
           planningTasks -= result.task() instanceof PlanningTask.SoloSimulation ? 0 : 1;
         }
         case HeldBackChecked _ -> isChecking = false;
@@ -246,11 +253,13 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       return;
     }
     var now = clock.instant();
-    // If the system clock was set back, run the periodic expiry and pruning now, because their
-    // scheduled times may be far in the future.
+    // If the system clock was set back, every timer may be far in the future. So expire and prune
+    // now, and schedule from the stored state, as a new leader does.
     var wasSetBack = now.isBefore(tickedAt);
     if (wasSetBack) {
       pruneAt = now;
+      offers = newOffers.get();
+      work.addAll(EnumSet.allOf(StoredWork.class));
     }
     if (wasSetBack || inputs.contains(new Ticked(tickAt))) {
       tick(now);
@@ -276,9 +285,10 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   /** Starts asynchronous rollup calls and the scheduler's timer. Results arrive in the inbox. */
   private void startTasks() {
+    var startedBy = offers;
     for (var task : offers.takeTasks()) {
       planningTasks += task instanceof PlanningTask.SoloSimulation ? 0 : 1;
-      tasks.start(task, result -> inbox().at(Instant.EPOCH, new TaskEnded(result)));
+      tasks.start(task, result -> inbox().at(Instant.EPOCH, new TaskEnded(startedBy, result)));
     }
     var wanted = offers.wakeAt().orElse(Instant.MAX);
     if (wanted.isBefore(wakeAt)) {

@@ -106,6 +106,22 @@ class LeavingIT {
     forgetAnXtAndSetTheClockBack(86);
   }
 
+  @Test
+  void offersXtsAlsoAfterTheClockWasSetBack() {
+    var clock = scene.network.clock();
+    var now = clock.instant();
+    // The scheduler then expects the rollups' next blocks at a time that lies far ahead.
+    try {
+      clock.set(now.plus(Duration.ofDays(1)));
+      scene.awaitOffer(scene.submitted(88));
+    } finally {
+      clock.set(now);
+    }
+    scene.clear();
+
+    scene.awaitOffer(scene.submitted(89));
+  }
+
   private void forgetAnXtAndSetTheClockBack(int wallet) {
     var xt = new Wallet(wallet).xt(A, C);
     scene.submit(xt);
