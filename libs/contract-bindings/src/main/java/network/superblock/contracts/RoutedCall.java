@@ -5,9 +5,12 @@ import static network.superblock.contracts.ContractArtifact.TOKEN_BRIDGE;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
@@ -22,6 +25,7 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 public record RoutedCall(Address target, Address app, Bytes selector) {
 
   private static final byte CALL = 0;
+  private static final byte RETURN = 1;
   private static final byte POST = 2;
   private static final int CALL_HEAD = 41;
   private static final int INPUT_AT = 12;
@@ -79,14 +83,56 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
       return false;
     }
     var input = data.slice(CALL_HEAD, data.size());
-    var isRoute = TOKEN_BRIDGE.isCallOf("receiveCall", input) && input.size() >= BRIDGE_HEAD;
-    var isTransfer = TOKEN_BRIDGE.isCallOf("receiveTokens", input) && input.size() >= OUTPUT_AT;
     // A token's first byte is 0 if its home is the sending rollup, and 1 if it is the receiving
     // one.
-    return (isRoute || isTransfer)
-        && ((input.get(INPUT_AT) == 0
-                && !input.slice(AMOUNT_AT, AMOUNT_AT + AbiWord.SIZE).equals(AbiWord.of(0).bytes()))
-            || (isRoute && input.get(OUTPUT_AT) != 0));
+    return (isRoute(input) || isTransfer(input))
+        && ((input.get(INPUT_AT) == 0 && !isZeroWord(input, AMOUNT_AT))
+            || (isRoute(input) && input.get(OUTPUT_AT) != 0));
+  }
+
+  /** Decodes a bridge's message that takes a wrapped ERC-20 token home, with or without calls. */
+  static Optional<HomeTransfer> homeTransferIn(
+      MailboxMessage message, Address router, List<Address> bridges) {
+    var data = message.data();
+    if (!isCall(message, router) || !bridges.contains(addressBefore(CALL_HEAD, data))) {
+      return Optional.empty();
+    }
+    var input = data.slice(CALL_HEAD, data.size());
+    if (!(isRoute(input) || isTransfer(input))
+        || input.get(INPUT_AT) == 0
+        || isZeroWord(input, AMOUNT_AT)) {
+      return Optional.empty();
+    }
+    var header = message.header();
+    var bridge = addressBefore(CALL_HEAD, data);
+    return Optional.of(addressBefore(AMOUNT_AT, input))
+        .filter(token -> !token.equals(Address.ZERO))
+        .map(token -> new HomeTransfer(header.source(), header.destination(), bridge, token));
+  }
+
+  /** Returns whether the response to a bridge's call, among these messages, brings tokens back. */
+  static boolean hasProceeds(MailboxMessage call, List<MailboxMessage> messages) {
+    var hash = Keccak256.hash(call.header().session().bytes().concat(call.data()));
+    var head = Bytes.of(new byte[] {RETURN}).concat(hash.bytes());
+    return messages.stream()
+        .filter(it -> it.header().source().equals(call.header().destination()))
+        .filter(it -> it.header().sender().equals(call.header().receiver()))
+        .map(MailboxMessage::data)
+        .filter(data -> data.size() >= head.size() + AbiWord.SIZE)
+        .anyMatch(
+            data -> data.slice(0, head.size()).equals(head) && !isZeroWord(data, head.size()));
+  }
+
+  private static boolean isRoute(Bytes input) {
+    return TOKEN_BRIDGE.isCallOf("receiveCall", input) && input.size() >= BRIDGE_HEAD;
+  }
+
+  private static boolean isTransfer(Bytes input) {
+    return TOKEN_BRIDGE.isCallOf("receiveTokens", input) && input.size() >= OUTPUT_AT;
+  }
+
+  private static boolean isZeroWord(Bytes data, int start) {
+    return data.slice(start, start + AbiWord.SIZE).equals(Hash32.ZERO.bytes());
   }
 
   private static boolean isCall(MailboxMessage message, Address router) {

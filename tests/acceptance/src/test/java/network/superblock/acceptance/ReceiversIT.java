@@ -29,8 +29,10 @@ import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.StatusName;
@@ -53,6 +55,10 @@ class ReceiversIT {
   private static final Address ORDERS = OrdersContract.address(MAILBOX);
   private static final String ONLY_ON_A =
       "a contract on rollup %s, but has no code on rollup %s".formatted(A, B);
+
+  /** A proxy of the given token. An input of two words is a storage slot and its new value. */
+  private static final String SEIZABLE =
+      "36604014603457365f5f375f5f365f73%s5af43d5f5f3e6030573d5ffd5b3d5ff35b6020355f355500";
 
   private final TestDevnet network;
   private final DevKey owner;
@@ -189,6 +195,66 @@ class ReceiversIT {
 
     assertThat(requireNonNull(second.reason()).cause())
         .isEqualTo(VoteRefusal.Cause.MESSAGE_MISSING);
+  }
+
+  @Test
+  void duringAShortfallAWrapperGoesHomeOnlyWithAMinimum() {
+    var asset = token.deployCode(B, SEIZABLE.formatted(token.on(B).bytes().toHex()));
+    var ten = BigInteger.TEN;
+    setBalance(asset, owner.address(), 10);
+    owner.transact(
+        console.rollup(B), Optional.of(asset), TokenContract.approve(BRIDGE, ten), 100_000);
+    var deposit = BridgeContract.send(A, asset, ten, owner.address());
+    var calls = UnsignedXt.of(B, UnsignedCall.of(owner.address(), BRIDGE, deposit));
+    network.waitFor(
+        console.submit(TestDevnet.signerOf(owner).sign(calls, network.prepare(calls))), INCLUDED);
+    var wrapper = console.rollup(A).read(BRIDGE, BridgeContract.wrapperOf(B, asset));
+    var send = BridgeContract.send(B, wrapper, ten, owner.address());
+    var home = UnsignedXt.of(A, UnsignedCall.of(owner.address(), BRIDGE, send));
+    assertThat(network.prepare(home).wouldCommit()).isTrue();
+
+    setBalance(asset, BRIDGE, 8);
+
+    var share = "holds 8 of the 10";
+    assertThat(prepare(home).summary()).contains(share);
+    assertThat(prepare(route(wrapper, List.of())).summary()).contains(share);
+    var nonce = console.rollup(A).nextNonce(owner.address());
+    var sponsored = owner.sign(A, nonce, Optional.of(BRIDGE), send, 600_000);
+    assertThatThrownBy(() -> new NodeClient(console.walletRpcUrl(A)).send(sponsored))
+        .cause()
+        .hasMessageContaining(share);
+    var skipped =
+        network.waitFor(network.submitUnprepared(owner, BRIDGE, send), StatusName.ABORTED);
+    assertThat(requireNonNull(skipped.reason()).summary()).contains(share);
+
+    // This contract sells one wei for nothing, so the route has proceeds to compare.
+    var shop = token.deployCode(B, "5f5f5f5f6001335af100");
+    var _ =
+        console
+            .rollup(B)
+            .transact(
+                owner.signingKey(),
+                console.rollup(B).nextNonce(owner.address()),
+                Optional.of(shop),
+                Wei.of(10),
+                Bytes.EMPTY);
+    var buy = BridgeContract.Call.withAll(shop, asset, Bytes.EMPTY);
+    assertThat(network.prepare(route(wrapper, List.of(buy))).reason()).isNull();
+  }
+
+  private void setBalance(Address asset, Address account, long balance) {
+    var slot = Keccak256.hash(AbiWord.of(account).bytes().concat(Hash32.ZERO.bytes()));
+    var input = slot.bytes().concat(AbiWord.of(balance).bytes());
+    owner.transact(console.rollup(B), Optional.of(asset), input, 100_000);
+  }
+
+  /** Takes ten wrappers home to B, makes the calls there, and brings B's ether back. */
+  private UnsignedXt route(Address wrapper, List<BridgeContract.Call> calls) {
+    var request =
+        new BridgeContract.Request(
+            B, wrapper, BigInteger.TEN, calls, B, Address.ZERO, BigInteger.ZERO, owner.address());
+    return UnsignedXt.of(
+        A, UnsignedCall.of(owner.address(), BRIDGE, BridgeContract.sendAndCall(request)));
   }
 
   private XtRequest firstTransfer(DevKey user, Address asset) {

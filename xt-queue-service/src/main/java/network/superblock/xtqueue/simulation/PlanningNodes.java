@@ -6,25 +6,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import network.superblock.api.xt.XtReason;
 import network.superblock.clients.execution.rpc.BlockSimulation;
-import network.superblock.clients.execution.rpc.CodeLookup;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.clients.simulation.BundleSimulator;
 import network.superblock.clients.simulation.LegSimulator;
-import network.superblock.contracts.NetworkAccounts;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.jsonrpc.JsonRpcClient;
-import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.planning.BundleRound;
@@ -36,19 +30,14 @@ import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import network.superblock.service.simulation.SimulationPurpose;
-import network.superblock.xtqueue.LeavingRollups;
 import network.superblock.xtqueue.QueueMeters;
 import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.XtQueueProperties;
-import network.superblock.xtqueue.domain.scheduler.planning.DepositRule;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
-import network.superblock.xtqueue.domain.scheduler.planning.ReceiverRule;
-import network.superblock.xtqueue.xt.RollupContracts;
 import network.superblock.xtqueue.xt.XtReasons;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -63,9 +52,6 @@ final class PlanningNodes {
 
   /** The response size limit. Traces are large: they include each modified account's code. */
   private static final long MAX_RESPONSE_BYTES = 8 << 20;
-
-  /** The first byte of an EIP-7702 account's code. No contract's code starts with it (EIP-3541). */
-  private static final byte DELEGATION = (byte) 0xef;
 
   private static final Duration POLL = Duration.ofMillis(20);
 
@@ -97,8 +83,6 @@ final class PlanningNodes {
   private final Map<Mailbox, BundleSimulator> simulators = new ConcurrentHashMap<>();
   private final SequencerClients sequencers;
   private final RollupMailboxes mailboxes;
-  private final RollupContracts contracts;
-  private final LeavingRollups rollups;
   private final BareReverts bareReverts;
   private final QueueMeters meters;
   private final XtSimulator.Timeouts timeouts;
@@ -107,16 +91,12 @@ final class PlanningNodes {
       XtQueueProperties settings,
       SequencerClients sequencers,
       RollupMailboxes mailboxes,
-      RollupContracts contracts,
-      LeavingRollups rollups,
       BareReverts bareReverts,
       CallGuardFactory guards,
       QueueMeters meters,
       Optional<XtSimulator.Timeouts> timeouts) {
     this.sequencers = sequencers;
     this.mailboxes = mailboxes;
-    this.contracts = contracts;
-    this.rollups = rollups;
     this.bareReverts = bareReverts;
     this.meters = meters;
     this.timeouts = timeouts.orElse(XtSimulator.Timeouts.DEFAULT);
@@ -248,55 +228,14 @@ final class PlanningNodes {
         .transform(call -> explained(chain, call));
   }
 
-  /**
-   * Applies the {@link ReceiverRule} and the {@link DepositRule} to xTs whose planning is complete.
-   * It takes at most one request for each rollup, and none if the xTs pay only their senders and
-   * contracts.
-   *
-   * @param onFailure converts the failure of a rollup's request
-   */
-  Mono<Void> checkReceivers(
-      List<Planner> xts, Requester requester, BiFunction<ChainId, Throwable, Throwable> onFailure) {
-    return Flux.defer(() -> Flux.fromIterable(ReceiverRule.accountsToLookUp(xts).entrySet()))
-        .flatMap(it ->
-            contractsAmong(it.getKey(), List.copyOf(it.getValue()), requester)
-                .onErrorMap(failure -> onFailure.apply(it.getKey(), failure))
-                .map(found -> Map.entry(it.getKey(), found)))
-        .collectMap(Map.Entry::getKey, Map.Entry::getValue)
-        .doOnNext(withCode ->
-            xts.forEach(xt -> {
-              ReceiverRule.apply(xt, withCode);
-              DepositRule.apply(xt, rollups.leaving(), this::isDeposit);
-            }))
-        .then();
-  }
-
-  private boolean isDeposit(MailboxMessage message) {
-    var own = contracts.forMailbox(mailboxes.mailboxOf(message.header().source()).orElseThrow());
-    return RollupContracts.isDeposit(message, own);
-  }
-
-  /**
-   * Returns the accounts that have code on a rollup. It omits EIP-7702 accounts, which have a key,
-   * and orders' executors, which their users control on every rollup.
-   */
-  private Mono<Set<Address>> contractsAmong(
-      ChainId chain, List<Address> accounts, Requester requester) {
+  /** Makes read-only calls to a rollup's planning node. */
+  <T> Mono<T> read(ChainId chain, Requester requester, Function<BlockSimulation.Rpc, T> calls) {
     var node = nodes.get(chain);
-    var code =
-        node == null
-            ? runOnSequencer(
-                chain, requester, rpc -> CodeLookup.inLatestBlock(rpc::forward, accounts))
-            : Mono.fromCallable(
-                    () -> CodeLookup.inLatestBlock(node.planning()::callUntrusted, accounts))
-                .subscribeOn(SequencerClients.THREADS)
-                .transform(call -> explained(chain, call));
-    var network = NetworkAccounts.of(mailboxes.mailboxOf(chain).orElseThrow());
-    return code.map(all ->
-        all.entrySet().stream()
-            .filter(it -> it.getValue().get(0) != DELEGATION && !network.isExecutor(it.getValue()))
-            .map(Map.Entry::getKey)
-            .collect(Collectors.toSet()));
+    return node == null
+        ? runOnSequencer(chain, requester, rpc -> calls.apply(rpc::forward))
+        : Mono.fromCallable(() -> calls.apply(node.planning()::callUntrusted))
+            .subscribeOn(SequencerClients.THREADS)
+            .transform(call -> explained(chain, call));
   }
 
   /** Simulates a bundle on one rollup. Returns empty if the node rejects the whole request. */

@@ -63,16 +63,19 @@ public final class PlanningTaskRunner {
 
   private final ThreadFactory threads = Thread.ofVirtual().name("planning").factory();
   private final PlanningNodes nodes;
+  private final PaymentChecks payments;
   private final QueueMeters meters;
   private final InstantSource clock;
   private final XtSimulator.Timeouts timeouts;
 
   PlanningTaskRunner(
       PlanningNodes nodes,
+      PaymentChecks payments,
       QueueMeters meters,
       InstantSource clock,
       Optional<XtSimulator.Timeouts> timeouts) {
     this.nodes = nodes;
+    this.payments = payments;
     this.meters = meters;
     this.clock = clock;
     this.timeouts = timeouts.orElse(XtSimulator.Timeouts.DEFAULT);
@@ -141,12 +144,12 @@ public final class PlanningTaskRunner {
   private void plan(BundlePlanner planner, long start) {
     do {
       runRounds(planner, start);
-      checkReceivers(planner.planners());
+      checkPayments(planner.planners());
     } while (planner.planners().stream().anyMatch(xt -> xt.objection().isPresent()));
   }
 
-  private void checkReceivers(List<Planner> xts) {
-    nodes.checkReceivers(xts, Requester.QUEUE, NoResponseException::new).block();
+  private void checkPayments(List<Planner> xts) {
+    payments.apply(xts, Requester.QUEUE, NoResponseException::new).block();
   }
 
   private void runRounds(BundlePlanner planner, long start) {
@@ -174,7 +177,7 @@ public final class PlanningTaskRunner {
           var call = Mono.defer(() -> nodes.run(request, Requester.QUEUE));
           return await(chain, call, timeouts.simulation().minus(since(start)));
         });
-    checkReceivers(List.of(planner));
+    checkPayments(List.of(planner));
   }
 
   private static <T> T await(ChainId chain, Mono<T> call, Duration left) {

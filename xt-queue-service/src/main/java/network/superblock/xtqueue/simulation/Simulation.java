@@ -39,13 +39,15 @@ final class Simulation {
   }
 
   private final PlanningNodes nodes;
+  private final PaymentChecks payments;
   private final Requester requester;
   private final Map<ChainId, AnnouncedBlock> blocks = new ConcurrentHashMap<>();
   private final Map<ChainId, SimulateLegRequest> lastRequests =
       Collections.synchronizedMap(new LinkedHashMap<>());
 
-  Simulation(PlanningNodes nodes, Requester requester) {
+  Simulation(PlanningNodes nodes, PaymentChecks payments, Requester requester) {
     this.nodes = nodes;
+    this.payments = payments;
     this.requester = requester;
   }
 
@@ -61,7 +63,7 @@ final class Simulation {
         .hasElement()
         .repeat()
         .takeWhile(hasRun -> hasRun)
-        .then(nodes.checkReceivers(List.of(planner), requester, (_, failure) -> failure))
+        .then(payments.apply(List.of(planner), requester, (_, failure) -> failure))
         .then(Mono.fromCallable(() -> requirePrediction(planner)));
   }
 

@@ -64,6 +64,7 @@ public final class XtSimulator {
   }
 
   private final PlanningNodes nodes;
+  private final PaymentChecks payments;
   private final UnsafeAlone unsafeAlone;
   private final Timeouts timeouts;
   private final RecentOverload overload;
@@ -75,15 +76,17 @@ public final class XtSimulator {
   @Autowired
   XtSimulator(
       PlanningNodes nodes,
+      PaymentChecks payments,
       RollupMailboxes mailboxes,
       Optional<Timeouts> timeouts,
       RecentOverload overload) {
-    this(nodes, mailboxes, timeouts, overload, Schedulers.parallel());
+    this(nodes, payments, mailboxes, timeouts, overload, Schedulers.parallel());
   }
 
   /** Creates a simulator whose queues and timeouts follow this scheduler's time. */
   XtSimulator(
       PlanningNodes nodes,
+      PaymentChecks payments,
       RollupMailboxes mailboxes,
       Optional<Timeouts> timeouts,
       RecentOverload overload,
@@ -91,6 +94,7 @@ public final class XtSimulator {
     this.clock = clock;
     this.overload = overload;
     this.nodes = nodes;
+    this.payments = payments;
     this.unsafeAlone = new UnsafeAlone(mailboxes);
     this.timeouts = timeouts.orElse(Timeouts.DEFAULT);
     var target = this.timeouts.queueing().dividedBy(2);
@@ -137,7 +141,8 @@ public final class XtSimulator {
   }
 
   private <T> Mono<T> run(FairCalls queue, String caller, Function<Simulation, Mono<T>> work) {
-    var simulation = Mono.defer(() -> work.apply(new Simulation(nodes, Requester.user(caller))));
+    var simulation =
+        Mono.defer(() -> work.apply(new Simulation(nodes, payments, Requester.user(caller))));
     return Mono.deferContextual(context -> {
       var disconnected = Sinks.<Boolean>one();
       var running = simulation.takeUntilOther(disconnected.asMono()).contextWrite(context);

@@ -37,6 +37,7 @@ class XtSimulatorTest {
       new XtSimulator(
           null,
           null,
+          null,
           Optional.of(new XtSimulator.Timeouts(LIMIT, LIMIT, LIMIT)),
           () -> isOverloaded,
           clock);
