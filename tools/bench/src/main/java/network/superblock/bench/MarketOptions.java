@@ -67,6 +67,12 @@ public final class MarketOptions {
   private List<SwapKind> rushes = List.of();
 
   @Option(
+      names = "--open-orders",
+      paramLabel = "<count>",
+      description = "end the market with this many on-chain orders, which users open at once")
+  private int openOrders;
+
+  @Option(
       names = "--rounds",
       description = "how often the two builds of a baseline take turns (${DEFAULT-VALUE})")
   private int rounds = 1;
@@ -130,6 +136,10 @@ public final class MarketOptions {
   /** Returns how many rushes follow the runs of this kind. */
   public int rushes(SwapKind kind) {
     return Collections.frequency(rushes, kind);
+  }
+
+  public int openOrders() {
+    return openOrders;
   }
 
   public int rounds() {

@@ -3,6 +3,7 @@ package network.superblock.market;
 import static java.util.Objects.requireNonNull;
 
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,9 @@ final class Escrows {
 
   /** The IDs in each kind of event. */
   private record Events(List<Hash32> opens, List<Hash32> fills, List<Hash32> refunds) {}
+
+  /** Users send no transaction that opens an order before this time. */
+  volatile Instant opensFrom = Instant.EPOCH;
 
   private final Exchange exchange;
   private final TokenHistory historyOfA;

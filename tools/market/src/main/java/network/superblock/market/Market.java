@@ -311,6 +311,11 @@ public final class Market implements AutoCloseable {
         (arrival, isWanted) -> visit(rate.role(), arrival, isWanted));
   }
 
+  /** Makes users keep the transactions that open their on-chain orders until this time. */
+  public void holdOrdersUntil(Instant time) {
+    escrows.opensFrom = time;
+  }
+
   private Trade visit(TraderRole role, Instant arrival, BooleanSupplier isWanted)
       throws InterruptedException {
     var user = idleUsers(role).take();

@@ -186,8 +186,8 @@ final class OpenTrade {
     }
   }
 
-  /** A signed transaction that opens an on-chain order. */
-  record Opening(LocalBatch transaction, Hash32 orderId) {}
+  /** A signed transaction that opens an on-chain order, and the earliest time to send it. */
+  record Opening(LocalBatch transaction, Hash32 orderId, Instant notBefore) {}
 
   /**
    * Opens an order on chain, and follows it until the relayer reports its end.
@@ -216,6 +216,7 @@ final class OpenTrade {
   /** Sends an order's transaction whenever it is in no block, as after a crash or a reorg. */
   private Outcome followOrder(Opening opening, Consumer<XtId> onXt) throws InterruptedException {
     var transaction = opening.transaction();
+    Thread.sleep(Duration.between(Instant.now(), opening.notBefore()));
     while (true) {
       try {
         // Read the nonce first, so that a transaction that is mined meanwhile does not look

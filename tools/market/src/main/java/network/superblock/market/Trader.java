@@ -71,6 +71,9 @@ final class Trader {
 
   private static final Duration ONCHAIN_ORDER_LIFETIME = Duration.ofSeconds(70);
 
+  /** Orders that are opened together wait behind each other. */
+  private static final Duration HELD_ORDER_LIFETIME = Duration.ofMinutes(5);
+
   private static final long OPEN_GAS = 400_000;
 
   /** The tip of a sponsored transaction: the minimum for which geth would mine it outside an xT. */
@@ -327,9 +330,7 @@ final class Trader {
             input(),
             escrow,
             BigInteger.valueOf(swaps),
-            Instant.now()
-                .plus(mustFail ? FAILING_ORDER_LIFETIME : ONCHAIN_ORDER_LIFETIME)
-                .getEpochSecond(),
+            deadlineOfOpening(mustFail).getEpochSecond(),
             refundFee,
             orderFor(intent(user, account, amount, mustFail), quote.fee()));
     var opening = LocalBatch.afterBlocks(exchange.a().nodes(), key);
@@ -337,7 +338,14 @@ final class Trader {
     opening.call(exchange.contracts().orders(), value, OrdersContract.open(order), OPEN_GAS);
     books.ordered(user);
     return new OpenTrade.Opening(
-        opening, escrows.signed(user, order, opening.lastHash(), mustFail));
+        opening, escrows.signed(user, order, opening.lastHash(), mustFail), escrows.opensFrom);
+  }
+
+  private Instant deadlineOfOpening(boolean mustFail) {
+    var now = Instant.now();
+    return escrows.opensFrom.isAfter(now)
+        ? escrows.opensFrom.plus(HELD_ORDER_LIFETIME)
+        : now.plus(mustFail ? FAILING_ORDER_LIFETIME : ONCHAIN_ORDER_LIFETIME);
   }
 
   private UnsignedOrder unsigned(long amount, Intent intent) {

@@ -48,6 +48,7 @@ public final class DevnetHost {
   public static void main(String[] args) throws IOException {
     var data = Path.of(args[0]);
     System.setProperty("superblock.logs", data.resolve("logs").toString());
+    System.setProperty("java.home", ChartJvm.createHome(data.resolve("jvm")).toString());
     var options =
         DevnetOptions.keptIn(data)
             .on(ListenAddress.FREE)

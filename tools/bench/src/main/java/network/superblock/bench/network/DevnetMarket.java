@@ -143,6 +143,20 @@ public final class DevnetMarket implements AutoCloseable {
   }
 
   /**
+   * Has this many users get a quote one after another, and then open their on-chain orders at once.
+   * The run lasts from then until the last order has ended.
+   */
+  public MarketRun openTogether(int orders) throws InterruptedException {
+    var rate =
+        new ArrivalRate(TraderRole.ONCHAIN_SWAPPER, orders / (double) LONGEST_VISIT.toSeconds());
+    fund(List.of(rate), LONGEST_VISIT);
+    var begin = Instant.now().plus(LONGEST_VISIT).plus(threeBlocks);
+    market.holdOrdersUntil(begin);
+    var trades = market.arrive(rate, LONGEST_VISIT).awaitTrades(TIMEOUT.multipliedBy(3));
+    return new MarketRun(trades, begin, Instant.now(), threeBlocks, Duration.ZERO);
+  }
+
+  /**
    * Waits for the network to recover from a load test, by sending swaps until one commits within
    * three blocks. Returns the time at which that swap was sent, or the deadline if none did.
    */

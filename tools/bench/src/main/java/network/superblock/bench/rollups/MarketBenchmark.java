@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.DoubleSummaryStatistics;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -57,11 +58,35 @@ public record MarketBenchmark(
     market.prepare(rates, length, fraction.of(options.warmUp()));
     var idle = idleWork(devnet, fraction.of(IDLE_TIME));
     MarketNumbers.addWork(name + ".idle", "a second", idle, idle.time().toMillis() / 1e3, results);
+    var model = new CostModel(name, market.blockTime(), results);
+    var best = new EnumMap<SwapKind, Double>(SwapKind.class);
     for (var kind : SwapKind.values()) {
-      new Runs(name + "." + kind, devnet, market, idle, length, results)
-          .measure(options.rates(kind), options.rushes(kind));
+      var runs = new Runs(name + "." + kind, devnet, market, idle, length, model, results);
+      best.put(kind, runs.measure(options.rates(kind), options.rushes(kind)));
+    }
+    model.addBundleTime();
+    if (options.openOrders() > 0) {
+      measureBacklog(market, best.getOrDefault(SwapKind.ONCHAIN, 0.0), results);
     }
     market.checkBooks(results::reportProgress);
+  }
+
+  /** Measures how fast the relayer fills many on-chain orders that users have opened at once. */
+  private void measureBacklog(DevnetMarket market, double bestRate, Results results)
+      throws InterruptedException {
+    var run = market.openTogether(options.openOrders());
+    var numbers = new MarketNumbers(name + ".backlog", run, results);
+    var what = "fills of %d open orders".formatted(run.trades().size());
+    results.add(numbers.measurement("filled", what, run.committed().size(), "orders"));
+    results.add(numbers.measurement("commits", what, run.commitsPerSecond(), "/s"));
+    results.reportProgress("    setbacks: " + run.setbacks());
+    if (bestRate > 0) {
+      var kept = 100 * run.commitsPerSecond() / bestRate;
+      results.add(
+          numbers
+              .measurement("kept", what + ", of the best rate", kept, "%")
+              .against(Target.atLeast(80)));
+    }
   }
 
   /**
@@ -75,9 +100,11 @@ public record MarketBenchmark(
       DevnetMarket market,
       ServiceWork idle,
       Duration length,
+      CostModel model,
       Results results) {
 
-    void measure(List<ArrivalRate> rates, int rushes) throws InterruptedException {
+    /** Returns the best rate; 0 if no run has succeeded. */
+    double measure(List<ArrivalRate> rates, int rushes) throws InterruptedException {
       var commits = new TreeMap<Double, DoubleSummaryStatistics>();
       var capacity = 0.0;
       for (var rate : rates) {
@@ -93,7 +120,7 @@ public record MarketBenchmark(
         }
       }
       if (commits.isEmpty()) {
-        return;
+        return 0;
       }
       results.add(figure("capacity", "capacity, among these rates", capacity, "/s"));
       var best =
@@ -103,6 +130,7 @@ public record MarketBenchmark(
               .orElseThrow();
       var inRush = best > 0 ? rush(rates.getFirst().role(), best, rushes) : 0;
       results.add(figure("best", "commits at the best rate", Math.max(best, inRush), "/s"));
+      return Math.max(best, inRush);
     }
 
     /** Runs the rushes, and returns their mean commits per second; 0 if there is none. */
@@ -138,6 +166,7 @@ public record MarketBenchmark(
         numbers.addSwaps();
         numbers.addLocalUsers(market.localInclusionIn(run), work, market.blockTime());
         numbers.addWork(work.beyond(idle));
+        model.add(kind + "." + id, work.beyond(idle), run.committed().size() + 1);
         return Optional.of(run);
       } catch (IOException | RuntimeException e) {
         results.failed(kind + "." + id, e);

@@ -110,7 +110,7 @@ public record MarketNumbers(String name, MarketRun run, Results results) {
   static void addWork(String name, String per, ServiceWork work, double divisor, Results results) {
     work.counts()
         .forEach((kind, parts) -> {
-          if (!Set.of(ServiceWork.FALLBACKS, ServiceWork.LOW_GAS).contains(kind)) {
+          if (Set.of(ServiceWork.PROCESSOR, "http", "repository", "simulations").contains(kind)) {
             var unit = kind.equals(ServiceWork.PROCESSOR) ? "ms" : "calls";
             var what = "%s: %s %s".formatted(name, kind, per);
             results.add(Measurement.of(name + "." + kind, what, sum(parts) / divisor, unit));
