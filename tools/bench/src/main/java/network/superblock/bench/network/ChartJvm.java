@@ -61,6 +61,10 @@ public final class ChartJvm {
                 System.getProperty("java.home"));
     var java = Files.createDirectories(directory.resolve("bin")).resolve("java");
     Files.writeString(java, script);
+    // A JVM that takes this directory for its home still reads these on demand.
+    for (var part : List.of("conf", "lib")) {
+      Files.createSymbolicLink(directory.resolve(part), Path.of(System.getProperty("java.home"), part));
+    }
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
     return directory;
   }
