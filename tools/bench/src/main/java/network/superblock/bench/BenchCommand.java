@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import network.superblock.bench.age.AgeOptions;
+import network.superblock.bench.network.DevnetHost;
 import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.JsonReport;
 import network.superblock.bench.report.Machine;
@@ -43,6 +44,12 @@ public final class BenchCommand implements Callable<Integer> {
   private boolean brief;
 
   @Option(
+      names = "--without-c2",
+      description =
+          "run all services without the optimizing compiler, which is slow to warm up on few cores")
+  private boolean withoutC2;
+
+  @Option(
       names = "--out",
       paramLabel = "<file>",
       defaultValue = "tools/bench/target/bench.json",
@@ -72,6 +79,7 @@ public final class BenchCommand implements Callable<Integer> {
     System.out.println(machine.describe());
     var results = new Results(System.out::println);
     var began = Instant.now();
+    System.setProperty(DevnetHost.WITHOUT_C2, String.valueOf(withoutC2));
     try (var warm = new WarmDevnet()) {
       for (var each : chosen()) {
         measure(each, warm, results);

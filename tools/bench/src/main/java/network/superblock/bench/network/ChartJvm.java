@@ -63,7 +63,8 @@ public final class ChartJvm {
     Files.writeString(java, script);
     // A JVM that takes this directory for its home still reads these on demand.
     for (var part : List.of("conf", "lib")) {
-      Files.createSymbolicLink(directory.resolve(part), Path.of(System.getProperty("java.home"), part));
+      Files.createSymbolicLink(
+          directory.resolve(part), Path.of(System.getProperty("java.home"), part));
     }
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
     return directory;

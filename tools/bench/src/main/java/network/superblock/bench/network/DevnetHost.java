@@ -30,6 +30,9 @@ public final class DevnetHost {
   /** The system property that selects whether services share a JVM or each get a process. */
   public static final String HOSTING = "superblock.devnet.hosting";
 
+  /** The system property that, if true, keeps every service from using the optimizing compiler. */
+  public static final String WITHOUT_C2 = "superblock.devnet.without-c2";
+
   /** The block time of standalone rollups. It does not apply to the OP Stack. */
   static final Duration BLOCK_TIME = Duration.ofSeconds(1);
 
@@ -38,7 +41,9 @@ public final class DevnetHost {
   /** Returns the JVM options that select {@code client} and one process per service. */
   public static List<String> inProcesses(RollupClient client) {
     return List.of(
-        "-D" + CLIENT + "=" + client.name(), "-D" + HOSTING + "=" + Hosting.PROCESSES.name());
+        "-D" + CLIENT + "=" + client.name(),
+        "-D" + HOSTING + "=" + Hosting.PROCESSES.name(),
+        "-D" + WITHOUT_C2 + "=" + Boolean.getBoolean(WITHOUT_C2));
   }
 
   /**
@@ -48,7 +53,9 @@ public final class DevnetHost {
   public static void main(String[] args) throws IOException {
     var data = Path.of(args[0]);
     System.setProperty("superblock.logs", data.resolve("logs").toString());
-    System.setProperty("java.home", ChartJvm.createHome(data.resolve("jvm")).toString());
+    if (!Boolean.getBoolean(WITHOUT_C2)) {
+      System.setProperty("java.home", ChartJvm.createHome(data.resolve("jvm")).toString());
+    }
     var options =
         DevnetOptions.keptIn(data)
             .on(ListenAddress.FREE)
