@@ -5,8 +5,7 @@
  * <p>{@code Routes} maps paths to services, and {@code WebSocketRelay} connects wallets' WebSockets
  * to the sequencers. A {@code ServiceFeed} shares each service's event stream among all readers,
  * and {@code SharedReadsController} coalesces their identical requests. {@code LiveXts} and {@code
- * TokenNames} assemble the xT rows into one response. {@code RepeatedRefusals} shields an
- * overloaded queue.
+ * TokenNames} assemble the xT rows into one response.
  *
  * <p>springdoc writes each service's OpenAPI document, and {@code OpenApiController} merges them.
  * In service-core, {@code JsonSchemas} derives the schemas from the records, {@code

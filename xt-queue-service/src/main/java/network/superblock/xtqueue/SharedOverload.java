@@ -15,7 +15,6 @@ import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.postgres.LeaderElection;
 import network.superblock.xtqueue.admission.Overload;
 import network.superblock.xtqueue.postgres.OverloadRepository;
-import network.superblock.xtqueue.simulation.RecentOverload;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -27,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
  * blocks; a failed read or write is soon retried. Thread-safe.
  */
 @Component
-public final class SharedOverload implements RecentOverload {
+public final class SharedOverload {
 
   private static final Logger log = LoggerFactory.getLogger(SharedOverload.class);
 
@@ -36,9 +35,6 @@ public final class SharedOverload implements RecentOverload {
 
   /** How long the queue leader's list stays valid. An idle leader renews it once a second. */
   private static final Duration LIFETIME = Duration.ofSeconds(3);
-
-  /** In a rush, each commit ends the overload for a moment, and a late bundle for longer. */
-  private static final Duration RECENT = Duration.ofSeconds(10);
 
   interface NameAsKey {
     @JsonKey
@@ -62,7 +58,6 @@ public final class SharedOverload implements RecentOverload {
   private final AtomicReference<Instant> exchangedAt = new AtomicReference<>(Instant.EPOCH);
   private volatile Overload newest = Overload.NONE;
   private volatile Overload written = Overload.NONE;
-  private volatile Instant overloadedAt = Instant.EPOCH;
 
   SharedOverload(OverloadRepository rows, LeaderElection election, InstantSource clock) {
     this.rows = rows;
@@ -77,15 +72,7 @@ public final class SharedOverload implements RecentOverload {
           () -> rows.shared().doOnNext(it -> newest = JSON.readValue(it, Overload.class)));
     }
     var known = newest;
-    if (!known.backlogs().isEmpty()) {
-      overloadedAt = known.at();
-    }
     return isWithin(LIFETIME, known.at()) ? known : Overload.NONE;
-  }
-
-  @Override
-  public boolean isRecent() {
-    return isWithin(RECENT, overloadedAt);
   }
 
   /**

@@ -30,7 +30,6 @@ class OverloadTest {
     assertThat(some.admitsQuote(Set.of(A, C), HEAVY)).isFalse();
     assertThat(all.admitsQuote(Set.of(A), HEAVY)).isFalse();
     assertThat(all.admitsQuote(Set.of(A), light)).isTrue();
-    assertThat(all.admitsAnyQuote(Set.of(A), /* isAnonymous= */ true)).isTrue();
     assertThat(Overload.NONE.admitsQuote(Set.of(A), HEAVY)).isTrue();
   }
 

@@ -21,7 +21,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import network.superblock.api.ApiJson;
-import network.superblock.api.xt.QuoteRefusal;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.XtSubmission;
@@ -137,8 +136,6 @@ class ReplicasIT {
     });
 
     assertThat(isOverloaded(() -> other.xts().prepare(calls))).isTrue();
-    var refused = RunningService.of(following).raw().post("/api/v1/xts/prepare", calls);
-    assertThat(refused.header(QuoteRefusal.HEADER)).contains("addresses");
     for (var refusals = 0; refusals < 30; refusals++) {
       assertThatThrownBy(() -> other.xts().submit(late))
           .isInstanceOfSatisfying(

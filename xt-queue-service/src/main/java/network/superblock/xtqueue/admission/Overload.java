@@ -38,11 +38,6 @@ public record Overload(Instant at, Set<ChainId> rollups, List<Backlog> backlogs)
     return admits(chains, it -> it.admitsXt(caller, 0));
   }
 
-  /** Returns whether any caller of this kind gets a quote for these rollups now. */
-  public boolean admitsAnyQuote(Set<ChainId> chains, boolean isAnonymous) {
-    return admits(chains, it -> it.admitsAnyQuote(isAnonymous));
-  }
-
   /** A quote that names only one rollup so far is refused if no partner makes it admissible. */
   private boolean admits(Set<ChainId> chains, Predicate<Backlog> rule) {
     if (chains.size() != 1) {

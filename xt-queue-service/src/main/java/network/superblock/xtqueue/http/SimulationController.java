@@ -7,7 +7,6 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.api.xt.PreparedXt;
-import network.superblock.api.xt.QuoteRefusal;
 import network.superblock.api.xt.SimulationReport;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtSubmission;
@@ -123,20 +122,9 @@ class SimulationController implements DeclaresProblems {
             ? preparer.predict(caller, body)
             : preparer.prepare(user, body, wanted, checkFunds, simulate);
     return prepared
-        .doOnError(
-            SimulationException.class,
-            _ -> markIfGeneral(QuoteRefusal.of(body, caller.isAnonymous()), exchange))
         .onErrorMap(XtPreparer.RefusedException.class, e -> refused(e.refusal()))
         .doOnNext(xt -> meters.simulated(outcomeOf(xt)))
         .transform(this::explained);
-  }
-
-  /** Lets the console repeat a refusal, if even a caller without an xT in flight would get it. */
-  private void markIfGeneral(QuoteRefusal refusal, ServerWebExchange exchange) {
-    if (simulator.isSaturated(refusal.isAnonymous())
-        || !overload.current().admitsAnyQuote(refusal.chains(), refusal.isAnonymous())) {
-      exchange.getResponse().getHeaders().set(QuoteRefusal.HEADER, refusal.callers());
-    }
   }
 
   private static String outcomeOf(PreparedXt xt) {

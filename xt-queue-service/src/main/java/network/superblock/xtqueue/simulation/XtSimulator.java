@@ -13,12 +13,10 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.jsonrpc.FairCalls;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.xtqueue.RollupMailboxes;
-import network.superblock.xtqueue.admission.QuotePacer;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +36,6 @@ public final class XtSimulator {
 
   /** The limit on concurrent simulations, of which one caller may use half. */
   private static final int CONCURRENCY = 2 * ApiLimits.SIMULATIONS_PER_CALLER;
-
-  /** The permits of the {@link QuotePacer}. */
-  private static final int CONCURRENCY_IN_OVERLOAD =
-      Math.clamp(Runtime.getRuntime().availableProcessors(), 2, CONCURRENCY);
 
   /** The limit on queued simulations, each of which keeps its request in memory. */
   private static final int WAITING = 64;
@@ -67,10 +61,8 @@ public final class XtSimulator {
   private final PaymentChecks payments;
   private final UnsafeAlone unsafeAlone;
   private final Timeouts timeouts;
-  private final RecentOverload overload;
   private final Scheduler clock;
   private final FairCalls users;
-  private final QuotePacer pacer;
   private final FairCalls quotedUsers;
 
   @Autowired
@@ -78,9 +70,8 @@ public final class XtSimulator {
       PlanningNodes nodes,
       PaymentChecks payments,
       RollupMailboxes mailboxes,
-      Optional<Timeouts> timeouts,
-      RecentOverload overload) {
-    this(nodes, payments, mailboxes, timeouts, overload, Schedulers.parallel());
+      Optional<Timeouts> timeouts) {
+    this(nodes, payments, mailboxes, timeouts, Schedulers.parallel());
   }
 
   /** Creates a simulator whose queues and timeouts follow this scheduler's time. */
@@ -89,10 +80,8 @@ public final class XtSimulator {
       PaymentChecks payments,
       RollupMailboxes mailboxes,
       Optional<Timeouts> timeouts,
-      RecentOverload overload,
       Scheduler clock) {
     this.clock = clock;
-    this.overload = overload;
     this.nodes = nodes;
     this.payments = payments;
     this.unsafeAlone = new UnsafeAlone(mailboxes);
@@ -100,7 +89,6 @@ public final class XtSimulator {
     var target = this.timeouts.queueing().dividedBy(2);
     this.users =
         FairCalls.withShortQueue("user-simulation", CONCURRENCY, WAITING, target).timedBy(clock);
-    this.pacer = new QuotePacer(CONCURRENCY_IN_OVERLOAD, WAITING, target, clock);
     this.quotedUsers =
         FairCalls.withShortQueue("user-preparation", CONCURRENCY, WAITING, target).timedBy(clock);
   }
@@ -120,16 +108,7 @@ public final class XtSimulator {
    * only if too many are waiting or the wait is too long. A client disconnect cancels it.
    */
   <T> Mono<T> forUser(String caller, Function<Simulation, Mono<T>> work) {
-    var quote = run(users, caller, work);
-    return Mono.defer(() ->
-        overload.isRecent()
-            ? pacer.run(CallerName.parse(caller), quote, failure(Kind.BACKLOG_TOO_LONG))
-            : quote);
-  }
-
-  /** Returns whether an overload leaves no room for a new quote of any caller of this kind. */
-  public boolean isSaturated(boolean isAnonymous) {
-    return overload.isRecent() && pacer.isSaturated(isAnonymous);
+    return run(users, caller, work);
   }
 
   /**

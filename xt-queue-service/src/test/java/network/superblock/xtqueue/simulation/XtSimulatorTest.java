@@ -22,25 +22,14 @@ class XtSimulatorTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
-  /** The permits of the pacer, which has one for each core. */
-  private static final int PACED =
-      Math.clamp(
-          Runtime.getRuntime().availableProcessors(), 2, 2 * ApiLimits.SIMULATIONS_PER_CALLER);
-
   private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
   private final Disposable.Composite quotes = Disposables.composite();
   private final Semaphore started = new Semaphore(0);
-  private boolean isOverloaded;
 
   @SuppressWarnings("NullAway") // No simulation of this test reaches a planning node.
   private final XtSimulator simulator =
       new XtSimulator(
-          null,
-          null,
-          null,
-          Optional.of(new XtSimulator.Timeouts(LIMIT, LIMIT, LIMIT)),
-          () -> isOverloaded,
-          clock);
+          null, null, null, Optional.of(new XtSimulator.Timeouts(LIMIT, LIMIT, LIMIT)), clock);
 
   @AfterEach
   void hangUp() {
@@ -61,32 +50,21 @@ class XtSimulatorTest {
   }
 
   @Test
-  void slowSimulationsKeepNobodyElseFromAQuoteInAnOverload() {
-    isOverloaded = true;
+  void slowSimulationsKeepNobodyElseFromAQuote() {
     startEndless("slow 1");
     startEndless("slow 2");
 
-    assertThat(quote("key shop").join()).isEqualTo("ran");
-    var ofAnotherAddress = quote("another address");
-    // A turn lasts half of the limit.
-    clock.advanceTimeBy(LIMIT.dividedBy(2));
-    assertThat(ofAnotherAddress.join()).isEqualTo("ran");
+    assertThat(quote("another address").join()).isEqualTo("ran");
   }
 
   @Test
-  void anOverloadRefusesABurstOfQuotesButNoUserWhoHasOne() {
-    isOverloaded = true;
-    for (var user = 0; user <= PACED; user++) {
-      quotes.add(
-          simulator.forUser("user " + user, _ -> Mono.never()).onErrorComplete().subscribe());
+  void aUserWhoHasAQuoteDoesNotWaitBehindNewOnes() {
+    for (var permit = 0; permit < ApiLimits.SIMULATIONS_PER_CALLER; permit++) {
+      startEndless("user");
     }
-    assertThat(simulator.isSaturated(/* isAnonymous= */ true)).isFalse();
 
-    clock.advanceTimeBy(LIMIT.dividedBy(10).plusMillis(1));
-
-    assertThat(simulator.isSaturated(/* isAnonymous= */ true)).isTrue();
-    assertFails(quote("late"), Kind.BACKLOG_TOO_LONG);
-    assertThat(simulator.forQuotedUser("late", _ -> Mono.just("ran")).block()).isEqualTo("ran");
+    assertThat(quote("user")).isNotDone();
+    assertThat(simulator.forQuotedUser("user", _ -> Mono.just("ran")).block()).isEqualTo("ran");
   }
 
   @Test

@@ -197,11 +197,6 @@ public final class FairCalls {
     return true;
   }
 
-  /** Returns whether even a caller without a call would be rejected now. */
-  public synchronized boolean isSaturated() {
-    return !limits.target().equals(FOREVER) && isBehindLateCall("");
-  }
-
   private boolean isBehindLateCall(String caller) {
     var limit = now() - limits.target().toNanos();
     return waiting.entrySet().stream()

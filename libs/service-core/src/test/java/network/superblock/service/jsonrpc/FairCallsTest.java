@@ -122,7 +122,7 @@ class FairCallsTest {
     var _ = call(calls, "running");
     var late = call(calls, "late");
     clock.advanceTimeBy(TARGET);
-    assertThat(calls.isSaturated()).isFalse();
+    assertThat(call(calls, "in time").cancel(true)).isTrue();
     clock.advanceTimeBy(Duration.ofNanos(1));
 
     assertThat(call(calls, "new")).isCompletedExceptionally();

@@ -64,11 +64,6 @@ public record Backlog(SortedSet<ChainId> chains, int capacity, Map<CallerName, I
     return fits(caller.isAnonymous(), waiting.getOrDefault(caller, 0) + LEAST_GAS, 1);
   }
 
-  /** Returns whether any caller of this kind gets a quote, even if only one without an xT does. */
-  public boolean admitsAnyQuote(boolean isAnonymous) {
-    return fits(isAnonymous, LEAST_GAS, 1);
-  }
-
   /**
    * Returns whether to accept a caller's signed xT with this total gas limit. It has twice the
    * capacity of a quote, so that users who got a quote can finish.

@@ -49,7 +49,6 @@ class BacklogTest {
     var backlog = backlog(callers(swaps, SWAP));
 
     assertThat(backlog.admitsQuote(NEW)).isEqualTo(quote);
-    assertThat(backlog.admitsAnyQuote(/* isAnonymous= */ true)).isEqualTo(quote);
     assertThat(backlog.admitsXt(NEW, SWAP)).isEqualTo(xt);
   }
 
