@@ -140,7 +140,8 @@ final class PaymentChecks {
       if (e.isTemporary()) {
         throw e;
       }
-      return e.isRevert() && e.data() instanceof String data ? Bytes.fromHex(data) : Bytes.EMPTY;
+      var data = e.data();
+      return e.isRevert() && data != null ? Bytes.fromHex(data) : Bytes.EMPTY;
     }
   }
 
