@@ -30,6 +30,7 @@ public final class RelayView {
   private final Map<Hash32, Set<Runnable>> watchers = new ConcurrentHashMap<>();
   private OpenRelays open = new OpenRelays();
   private boolean hasLoaded;
+  private volatile Set<ChainId> behind = Set.of();
 
   synchronized void replace(List<Relay> relays) {
     open = new OpenRelays();
@@ -61,6 +62,15 @@ public final class RelayView {
   /** Lists the sponsored transactions that an account's wallet must see as pending. */
   public synchronized List<Relay> heldBy(ChainId chain, Address account) {
     return open.heldBy(chain, account);
+  }
+
+  void setBehind(Set<ChainId> chains) {
+    behind = Set.copyOf(chains);
+  }
+
+  /** Returns whether a new on-chain order on this rollup would have to wait for its turn. */
+  public boolean isBehindOn(ChainId chain) {
+    return behind.contains(chain);
   }
 
   /** Emits at once, and then whenever a request or an on-chain order has been stored. */

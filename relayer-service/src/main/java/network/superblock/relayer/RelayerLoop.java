@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -185,8 +186,10 @@ public final class RelayerLoop implements AutoCloseable {
       if (run == null) {
         stored(() -> store.load(clock.instant())).ifPresent(this::start);
       }
-      step(run, domain -> domain.tick(clock.instant()));
-      Optional.ofNullable(run).ifPresent(it -> meters.watchOverdue(it.domain(), clock.instant()));
+      step(run, it -> it.tick(clock.instant()));
+      var domain = Optional.ofNullable(run).map(Run::domain);
+      domain.ifPresent(it -> meters.watchOverdue(it, clock.instant()));
+      view.setBehind(domain.map(it -> it.behind(clock.instant())).orElse(Set.of()));
     });
   }
 

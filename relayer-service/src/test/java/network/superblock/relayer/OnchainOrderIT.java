@@ -598,6 +598,22 @@ class OnchainOrderIT {
     assertThat(quote(ON_CHAIN.withReceive(minimum)).refundFee()).isNotNull();
   }
 
+  @Test
+  void noOnchainOrderIsQuotedWhileOpenOnesWaitForTheQueue() {
+    open(order(RECIPIENT, FEE, FEE));
+    queue.overloaded = "xts";
+    work();
+    pass(Duration.ofMillis(500));
+
+    assertThat(relayer.quotes.quote("caller", ON_CHAIN))
+        .asString()
+        .contains("OVERLOADED", "backlog");
+
+    queue.overloaded = "";
+    pass(Duration.ofSeconds(2));
+    assertThat(quoteWhileTheAppNeedsAnXt().refundFee()).isNotNull();
+  }
+
   private OrderQuote quoteWhileTheAppNeedsAnXt() {
     NODE.call("anvil_setCode", APP.toString(), "0x5f5ffd");
     var quote = quote(ON_CHAIN);

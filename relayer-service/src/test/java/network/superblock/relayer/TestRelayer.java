@@ -142,7 +142,7 @@ final class TestRelayer implements AutoCloseable {
                         .uncaughtException(Thread.currentThread(), failure)),
             call -> calls.add(Thread.startVirtualThread(call)));
     scanner = new OrderScanner(events, reads, store, loop, clock);
-    quotes = new OrderQuotes(terms, deployments, keys, queue, nodes, reads, clock);
+    quotes = new OrderQuotes(terms, deployments, keys, queue, nodes, reads, view, clock);
     orders = new SignedOrders(loop, orderXts, deployments, store, queue);
     var sponsoredTxs = new SponsoredTxs(sponsored, nodes, loop, view, store, queue);
     wallets = new WalletRpc(nodes, sponsoredTxs, sponsored, queue, view, keys, clock);

@@ -1,10 +1,14 @@
 package network.superblock.relayer.domain;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
@@ -85,6 +89,14 @@ public final class Relayer {
   /** Finds the relayer's own order on a rollup whose refund has been due the longest. */
   public Optional<EscrowedOrder> oldestOverdue(ChainId chain, Instant now) {
     return bookOf(chain).flatMap(book -> book.oldestOverdue(now));
+  }
+
+  /** Returns the rollups on which on-chain orders are being opened faster than they are filled. */
+  public Set<ChainId> behind(Instant now) {
+    return books.entrySet().stream()
+        .filter(it -> it.getValue().isBehind(now))
+        .map(Map.Entry::getKey)
+        .collect(toSet());
   }
 
   /** Tells the books what has become of their fills, and starts the next ones. */

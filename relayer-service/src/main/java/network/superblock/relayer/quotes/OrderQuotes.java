@@ -13,6 +13,7 @@ import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.relayer.RelayView;
 import network.superblock.relayer.domain.escrow.RefundCost;
 import network.superblock.relayer.domain.terms.Failure;
 import network.superblock.relayer.domain.terms.Failure.Refusal;
@@ -50,6 +51,7 @@ public final class OrderQuotes {
   private final QueueClient queue;
   private final RollupNodes nodes;
   private final OrderReads reads;
+  private final RelayView view;
   private final InstantSource clock;
 
   public OrderQuotes(
@@ -59,6 +61,7 @@ public final class OrderQuotes {
       QueueClient queue,
       RollupNodes nodes,
       OrderReads reads,
+      RelayView view,
       InstantSource clock) {
     this.terms = terms;
     this.deployments = deployments;
@@ -66,6 +69,7 @@ public final class OrderQuotes {
     this.queue = queue;
     this.nodes = nodes;
     this.reads = reads;
+    this.view = view;
     this.clock = clock;
   }
 
@@ -79,6 +83,11 @@ public final class OrderQuotes {
               : refusalOf(order, version.get());
       if (refusal.isPresent()) {
         return new NotQuoted(refusal.get());
+      }
+      // An opened order cannot be refused, and further quotes would slow down the fills.
+      if (order.opensOnchain() && view.isBehindOn(order.chainId())) {
+        var detail = "The relayer has a backlog of on-chain orders. Back off and retry";
+        return new NotQuoted(new Failure.Delayed(Failure.Delay.OVERLOADED, detail));
       }
       var calls = new QuoteCalls(order, version.orElseThrow());
       var sender = keys.addresses().getFirst();

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
+import network.superblock.relayer.domain.terms.Setback;
 
 /** Decides which of a rollup's due orders gets the next attempt. */
 final class Fills {
@@ -22,6 +23,9 @@ final class Fills {
 
   /** How long no attempt starts after a refusal that any user would have got. */
   private static final Duration PAUSE = Duration.ofMillis(250);
+
+  /** The orders of one block should all have had their first attempt when the next block comes. */
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
 
   final Turns due = new Turns();
   private final Map<Hash32, EscrowedOrder> running = new HashMap<>();
@@ -60,6 +64,19 @@ final class Fills {
 
   private static long countOf(Address user, Collection<EscrowedOrder> orders) {
     return orders.stream().filter(it -> it.user().equals(user)).count();
+  }
+
+  /**
+   * Returns whether a new user's order would have to wait. Orders that keep failing, and the many
+   * orders of one user, do not count, because they delay only themselves.
+   */
+  boolean isBehind(Instant now) {
+    var since = now.minus(LONGEST_WAIT);
+    return (pausedUntil.isAfter(since) && !due.isEmpty())
+        || due.anyOnlyOrder(it ->
+            it.state() instanceof EscrowedOrder.Filling(var dueAt, _)
+                && dueAt.isBefore(since)
+                && it.setback().equals(Setback.NONE));
   }
 
   /** Ends an order's attempt. Returns false if it had none. */

@@ -177,6 +177,11 @@ public final class OrderBook {
                 Set.of()));
   }
 
+  /** Returns whether orders are being opened faster than they can be filled. */
+  public boolean isBehind(Instant time) {
+    return fills.isBehind(time);
+  }
+
   /** Finds the relayer's own order whose refund has been due the longest, within a week. */
   public Optional<EscrowedOrder> oldestOverdue(Instant time) {
     var since = new Timer(time.minus(EscrowLifecycle.REFUND_PERIOD), Hash32.ZERO);

@@ -51,6 +51,12 @@ final class Turns {
     return byUser.isEmpty();
   }
 
+  /** Returns whether the only due order of any user matches. */
+  boolean anyOnlyOrder(Predicate<EscrowedOrder> matches) {
+    return byUser.values().stream()
+        .anyMatch(own -> own.size() == 1 && matches.test(own.getFirst()));
+  }
+
   /** Takes the next order of the first user who may go, and sends that user to the back. */
   Optional<EscrowedOrder> take(Predicate<EscrowedOrder> mayGo) {
     var next = byUser.values().stream().map(NavigableSet::getFirst).filter(mayGo).findFirst();

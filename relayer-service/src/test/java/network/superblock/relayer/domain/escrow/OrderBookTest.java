@@ -63,6 +63,39 @@ class OrderBookTest {
   }
 
   @Test
+  void itIsBehindWhileANewUserHasWaitedForTwoSeconds() {
+    IntStream.range(0, 5).forEach(user -> open(user, 1));
+    var running = next(NOW);
+    var later = NOW.plusMillis(2_001);
+
+    assertThat(book.isBehind(NOW.plusSeconds(2))).isFalse();
+    assertThat(book.isBehind(later)).isTrue();
+    book.attemptEnded(running.getFirst(), failed(Delay.NO_RESPONSE), later);
+    assertThat(next(later)).hasSize(1);
+    assertThat(book.isBehind(later)).isFalse();
+  }
+
+  @Test
+  void itIsBehindWhileTheQueueRefusesEverybody() {
+    open(1, 1);
+    book.attemptEnded(next(NOW).getFirst(), failed(Delay.OVERLOADED), NOW);
+    assertThat(next(NOW)).isEmpty();
+
+    assertThat(book.isBehind(NOW.plusSeconds(2))).isTrue();
+    assertThat(book.isBehind(NOW.plusSeconds(3))).isFalse();
+  }
+
+  @Test
+  void neitherFailingOrdersNorAFewUsersManyOrdersPutItBehind() {
+    IntStream.range(0, 4).forEach(user -> open(user, 1));
+    next(NOW).forEach(id -> book.attemptEnded(id, failed(Delay.NO_RESPONSE), NOW));
+    IntStream.range(4, 20).forEach(user -> open(user, 100));
+    assertThat(next(NOW.plus(RelayLifecycle.RETRY_DELAY))).hasSize(4);
+
+    assertThat(book.isBehind(NOW.plusSeconds(60))).isFalse();
+  }
+
+  @Test
   void beyondItsCapacityItDropsTheOrdersOfTheUserWithTheMost() {
     open(1, OrderBook.CAPACITY * 11 / 10);
     open(2, 1);
