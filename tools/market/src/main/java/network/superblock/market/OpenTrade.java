@@ -12,7 +12,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import network.superblock.api.ApiLimits;
 import network.superblock.api.order.OnchainOrderReport;
 import network.superblock.api.order.OnchainOrderReport.OrderStatus;
 import network.superblock.api.order.SignedOrder;
@@ -51,6 +50,9 @@ final class OpenTrade {
   /** How often a wallet asks for its receipt. This is viem's shortest polling interval. */
   private static final Duration RECEIPT_INTERVAL = Duration.ofMillis(500);
 
+  /** How often the SDKs look at the rollup while they follow an order's events. */
+  private static final Duration LOOK_INTERVAL = Duration.ofSeconds(4);
+
   /** A wallet without a receipt sends its transaction again after this many polls. */
   private static final int POLLS_PER_SEND = 10;
 
@@ -61,6 +63,7 @@ final class OpenTrade {
   private final BooleanSupplier isWanted;
   private final List<String> setbacks = new CopyOnWriteArrayList<>();
   private volatile Optional<XtId> lastXt = Optional.empty();
+  private volatile boolean relayerHasEvents = true;
   private Optional<Instant> firstRejectedAt = Optional.empty();
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private int attempts;
@@ -230,7 +233,7 @@ final class OpenTrade {
         if (receipt.isEmpty()) {
           var _ = transaction.offer();
         } else {
-          var report = nextReport(opening.orderId(), onXt);
+          var report = nextReport(opening, onXt);
           if (report.status() != OrderStatus.OPEN) {
             return report.status() == OrderStatus.FILLED ? Outcome.COMMITTED : Outcome.FAILED;
           }
@@ -247,13 +250,24 @@ final class OpenTrade {
     }
   }
 
-  /** Follows the relayer's events for a while, as the SDKs do, or asks once if it sends none. */
-  private OnchainOrderReport nextReport(Hash32 order, Consumer<XtId> onXt) {
-    return network
-        .relayer()
-        .events(order)
+  /**
+   * Follows the relayer's events while the opening is in a block, as the SDKs do, or asks once if
+   * the relayer sends none.
+   */
+  private OnchainOrderReport nextReport(Opening opening, Consumer<XtId> onXt) {
+    var order = opening.orderId();
+    var transaction = opening.transaction();
+    var isLost =
+        Flux.interval(LOOK_INTERVAL)
+            .onBackpressureDrop()
+            .publishOn(Schedulers.boundedElastic(), 1)
+            .filter(_ -> transaction.rollup().best().receipt(transaction.lastHash()).isEmpty());
+    return Flux.just(order)
+        .filter(_ -> relayerHasEvents)
+        .flatMap(network.relayer()::events)
+        .doOnError(ApiException.Refused.class, e -> relayerHasEvents = !e.is("not-found"))
         .mapNotNull(ServerSentEvent::data)
-        .take(ApiLimits.SUBMISSION_WAIT)
+        .takeUntilOther(isLost)
         .onErrorComplete(ApiException.class)
         .switchIfEmpty(
             Mono.fromSupplier(() -> network.relayer().order(order))

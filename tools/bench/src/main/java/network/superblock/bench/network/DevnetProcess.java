@@ -106,6 +106,8 @@ public final class DevnetProcess implements AutoCloseable {
     var host = DevnetHost.class.getProtectionDomain().getCodeSource().getLocation();
     var classPath = devnet + File.pathSeparator + Path.of(URI.create(host.toString()));
     var environment = new HashMap<>(ChartJvm.ENVIRONMENT);
+    // In a shared folder, each build would replace the programs that the other has pinned.
+    environment.put("OP_STACK", checkout.toAbsolutePath().resolve("op-stack").toString());
     // .ci/build-released puts a release's own geth there.
     var geth = checkout.toAbsolutePath().resolve("geth");
     if (Files.exists(geth)) {
