@@ -56,10 +56,6 @@ class ReceiversIT {
   private static final String ONLY_ON_A =
       "a contract on rollup %s, but has no code on rollup %s".formatted(A, B);
 
-  /** A proxy of the given token. An input of two words is a storage slot and its new value. */
-  private static final String SEIZABLE =
-      "36604014603457365f5f375f5f365f73%s5af43d5f5f3e6030573d5ffd5b3d5ff35b6020355f355500";
-
   private final TestDevnet network;
   private final DevKey owner;
   private final SuperblockClient console;
@@ -199,7 +195,11 @@ class ReceiversIT {
 
   @Test
   void duringAShortfallAWrapperGoesHomeOnlyWithAMinimum() {
-    var asset = token.deployCode(B, SEIZABLE.formatted(token.on(B).bytes().toHex()));
+    // This proxy of the token takes an input of two words as a storage slot and its new value.
+    var seizable =
+        "36604014603457365f5f375f5f365f73%s5af43d5f5f3e6030573d5ffd5b3d5ff35b6020355f355500"
+            .formatted(token.on(B).bytes().toHex());
+    var asset = token.deployCode(B, seizable);
     var ten = BigInteger.TEN;
     setBalance(asset, owner.address(), 10);
     owner.transact(
