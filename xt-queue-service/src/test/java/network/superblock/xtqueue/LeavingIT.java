@@ -110,10 +110,13 @@ class LeavingIT {
   void offersXtsAlsoAfterTheClockWasSetBack() {
     var clock = scene.network.clock();
     var now = clock.instant();
-    // The scheduler then expects the rollups' next blocks at a time that lies far ahead.
+    // A declined bundle makes the scheduler wait for the next block, which then lies far ahead.
     try {
       clock.set(now.plus(Duration.ofDays(1)));
-      scene.awaitOffer(scene.submitted(88));
+      var xt = scene.submitted(88);
+      publisher.awaitStart(xt);
+      publisher.votesAgainst(xt, A, VoteRefusal.Cause.RECOVERING);
+      scene.awaitStatus(xt, QUEUED);
     } finally {
       clock.set(now);
     }
