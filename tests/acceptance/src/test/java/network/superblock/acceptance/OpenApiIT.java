@@ -16,10 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Holds the running network against its OpenAPI document. */
+/** Holds the network against its OpenAPI document. It pauses the admission, so it runs alone. */
 @Timeout(400)
 @WholeNetwork
-@Tag(WholeNetwork.CONCURRENT)
 class OpenApiIT {
 
   private static final String DOCUMENT = "/api/v1/openapi.json";
