@@ -1,7 +1,7 @@
 // Makes the released network store one of everything, and notes it in stored.bin for reopen.mjs.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { existsSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { serialize } from 'node:v8';
 import { reserveAbi, reserveBytecode } from '@superblock/sdk';
 import { maxUint256 } from 'viem';
@@ -82,17 +82,25 @@ const openOrder = version > 1 && await users.open(opener, 2, {
 });
 const nonce = await sponsored.wallet.getTransactionCount(sponsored);
 const sendTx = (whole, nonce) => sponsored.wallet.writeContract({ ...move(sponsored, whole), nonce, gas: 1_000_000n });
-const failpoint = 'failpoints/slot.decided.Decided';
-writeFileSync('pause', 'pause');
-renameSync('pause', failpoint);
+const failpoint = (record) => `failpoints/slot.decided.${record}`;
+const awaitStall = (record) => eventually(() => assert.ok(existsSync(`${failpoint(record)}.reached`), `no ${record}`));
+for (const record of ['StartSc', 'Decided']) {
+  writeFileSync('pause', 'pause');
+  renameSync('pause', failpoint(record));
+}
+// The relayer can simulate only until the rollups vote, because their next blocks then wait for the decision.
 const waitingXts = [await signer.a.sendXt({ xt: firstXt })];
-await eventually(() => assert.ok(existsSync(`${failpoint}.reached`), 'the leader has not decided'));
-const [queuedXt, waitingOrder, nextTx, heldTx] = await Promise.all([
+await awaitStall('StartSc');
+const sent = Promise.all([
   funder.a.sendXt({ xt: secondXt }),
   orderer.a.sendOrder({ signed: signedOrder }),
   sendTx(2, nonce),
   sendTx(4, nonce + 2),
 ]);
+await eventually(async () => assert.equal((await get('xts')).items.filter((xt) => xt.status === 'QUEUED').length, 4));
+rmSync(`${failpoint('StartSc')}.reached`);
+await awaitStall('Decided');
+const [queuedXt, waitingOrder, nextTx, heldTx] = await sent;
 waitingXts.push(queuedXt);
 for (const xtId of [...waitingXts, waitingOrder.xtId]) assert.match((await get(`xts/${xtId}`)).status, /QUEUED|STARTED/);
 assert.equal((await get(`relayer/transactions/${heldTx}`)).held, true);
