@@ -6,6 +6,8 @@ const SLOWEST = 20;
 const MODULE = /^\[INFO] Superblock :: (\S+).* (SUCCESS|FAILURE) \[ *(?:(\d+):(\d+) (min|h)|([\d.]+) s)]/;
 const CLASS = /Tests run: .* Time elapsed: ([\d,.]+) s.* -- in network\.superblock\.(\S+)/;
 const FAILURE = /^\[(ERROR|FAIL)|^\s*(not ok|✖) /;
+const FAILED_METHOD = /^\[ERROR] network\..* <<< (FAILURE|ERROR)!$/;
+const LINES_OF_MESSAGE = 40;
 
 /** @typedef {{ name: string, seconds: number }} Timed */
 
@@ -31,12 +33,23 @@ function print(title, rows, limit) {
   }
 }
 
+/**
+ * Returns the line if it reports a failure. A failed method comes with its message, which may be a script's output.
+ * @param {string} line @param {number} index @param {string[]} lines
+ */
+function failureAt(line, index, lines) {
+  if (!FAILED_METHOD.test(line)) return FAILURE.test(line) ? [line] : [];
+  const next = lines.slice(index + 1, index + 1 + LINES_OF_MESSAGE);
+  const end = next.findIndex((each) => each.startsWith('\tat ') || each.startsWith('['));
+  return [line, ...next.slice(0, end < 0 ? undefined : end).map((each) => `    ${each.slice(0, 200)}`)];
+}
+
 const logs = process.argv.slice(2).map((file) => ({ file, lines: readFileSync(file, 'utf8').split('\n') }));
 const lines = logs.flatMap((log) => log.lines);
 print('Modules, which overlap in time:', lines.flatMap(moduleIn));
 print(`The ${SLOWEST} slowest classes:`, lines.flatMap(classIn), SLOWEST);
 
-const failures = lines.filter((line) => FAILURE.test(line));
+const failures = lines.flatMap(failureAt);
 for (const log of logs) {
   if (!log.lines.includes('[INFO] BUILD SUCCESS')) failures.push(`The build in ${log.file} has not succeeded.`);
 }
