@@ -246,6 +246,21 @@ tests:
               summary: A rollup has produced a fallback block without mempool transactions.
               action: The sequencer logs each fallback. Check the execution client's load, and look for slow transactions.
               runbook: docs/operators/alerts.md#blocksfallback
+  - name: one rollup has finished an xT with its partner long ago, another one now
+    interval: 5s
+    input_series:
+      - { series: 'superblock_sequencer_terminations_total{replica="sequencer/1",outcome="abort"}', values: '1x72' }
+      - { series: 'superblock_sequencer_terminations_total{replica="sequencer/2",outcome="commit"}', values: '0x12 1x60' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: FinishedWithoutPublisher, exp_alerts: [] }
+      - eval_time: 3m
+        alertname: FinishedWithoutPublisher
+        exp_alerts:
+          - exp_labels: { severity: warn, replica: sequencer/2 }
+            exp_annotations:
+              summary: A rollup has finished an xT with its partner, because the publisher did not respond.
+              action: Its blocks go on. Check slot-service, Kafka and the sequencer's connection to Kafka.
+              runbook: docs/operators/alerts.md#finishedwithoutpublisher
   - name: a sequencer withholds blocks for a moment, then for longer
     interval: 5s
     input_series:

@@ -133,6 +133,7 @@ networkPolicy:
   opNodes: [] # -- Peers that may use a sequencer's Engine API: op-node and op-batcher. Empty: the release's namespace
   # Helm sees no Secret under Argo CD or in `helm template`. Unless you list the nodes' ports here, a pod with a URL
   # from such a Secret may connect to any TCP port.
+  partnerPorts: [80, 443, 8080, 8545] # -- The ports of the other rollups' endpoints, which an OP Stack sequencer calls
   egressPorts: null # -- More ports, besides those of the URLs that Helm sees. Unset: 443, 8545, and any for unseen URLs
 serviceAccount:
   annotations: {} # -- Annotations of the pods' ServiceAccount

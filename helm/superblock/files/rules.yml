@@ -95,6 +95,13 @@ groups:
           summary: A rollup has produced a fallback block without mempool transactions.
           action: The sequencer logs each fallback. Check the execution client's load, and look for slow transactions.
           runbook: docs/operators/alerts.md#blocksfallback
+      - alert: FinishedWithoutPublisher
+        expr: sum by (replica) (increase(superblock_sequencer_terminations_total[5m])) > 0
+        labels: { severity: warn }
+        annotations:
+          summary: A rollup has finished an xT with its partner, because the publisher did not respond.
+          action: Its blocks go on. Check slot-service, Kafka and the sequencer's connection to Kafka.
+          runbook: docs/operators/alerts.md#finishedwithoutpublisher
       - alert: BlocksWithheld
         expr: max by (replica) (superblock_sequencer_withheld) > 0
         for: 30s

@@ -136,6 +136,22 @@ spec:
   # Peers may listen on any port.
   egress: [{ ports: [{ port: 1, endPort: 65535, protocol: TCP }] }]
 {{- end }}
+{{- range $name, $service := $services }}{{ if $service.opStack }}
+---
+# The sequencer calls its partners at their endpoints in the registry, which Helm cannot see.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+{{ include "superblock.metadata" (list $ (print $name "-partners")) }}
+spec:
+  podSelector:
+    matchLabels: {{- include "superblock.selector" (list $ $name) | nindent 6 }}
+  policyTypes: [Egress]
+  egress:
+    - ports:
+        {{- range $policy.partnerPorts }}
+        - { port: {{ . }}, protocol: TCP }
+        {{- end }}
+{{- end }}{{ end }}
 {{- $unseen := include "superblock.podsWithUnseenUrls" (list . $services) | fromJsonArray }}
 {{- if and $unseen (kindIs "invalid" $policy.egressPorts) }}
 ---

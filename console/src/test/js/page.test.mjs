@@ -80,11 +80,6 @@ test('a lane names outstanding xTs and blocks that are withheld, if there are an
   assert.equal(words({ blocksWithheld: 1 }), `${words({})}, 1 block withheld`);
 });
 
-test('a lane warns of a rollup that has limited its wait for a decision', () => {
-  const report = { state: 'BUILDING_FREE', blockTime: 2, outstandingXts: [], maxBlockDelayMs: 3000 };
-  assert.match(statusTextOf({ chain: 77777, report }, null), /waits only 3 s for a decision/);
-});
-
 test('a lane gives the age of its last block, and does not call a frozen rollup building', () => {
   const headAt = '2026-01-01T00:00:00Z';
   const report = { state: 'BUILDING_FREE', head: { number: 7 }, headAt, blockTime: 1, outstandingXts: [] };

@@ -1,20 +1,20 @@
 ------------------------------ MODULE OpRollup ------------------------------
-(* One OP Stack rollup: holding, doubt, rewinds, restoring, broken xTs and   *)
+(* One OP Stack rollup: holding, rewinds, restoring, broken xTs and          *)
 (* finality, as docs/spec has them. Its partners always vote 1 and include   *)
 (* their legs, and every instance runs another xT. ContinuousBlocks covers   *)
 (* vote numbers and liars, and SuspendedPairs covers settlement. Here a new  *)
-(* process always waits for the log; OpRestarts covers the note.             *)
+(* process always waits for the log; OpRestarts covers the note. Only the    *)
+(* leader ends a hold; Termination covers the partner.                       *)
 (*                                                                           *)
-(* Time is left out: a hold, a doubt or the time to restore may end at       *)
-(* any moment. A block's hash is the chain that ends with it.                *)
+(* Time is left out: the time to restore may end at any moment. A block's    *)
+(* hash is the chain that ends with it.                                      *)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
   MaxXts, MaxBlocks, MaxRewinds, MaxCrashes,
   MaxBypasses,   \* blocks that op-node makes without the sequencer
   MaxFinal,      \* the highest block that the rollup finalizes
-  MaxTimeouts,   \* holds that end without a response; 0 is max-block-delay = unlimited
-  MaxExpiries,   \* how often max-doubt or max-restore runs out
+  MaxExpiries,   \* how often max-restore runs out
   Fragile,       \* xTs whose leg succeeds only at the block number of its vote
   Fault          \* the rule that is left out, or "none"
 
@@ -33,7 +33,7 @@ VARIABLES
   final,       \* how many blocks the rollup has finalized
 
   \* The sequencer.
-  mode,        \* "free", "voted", "holding", "doubt", "unguarded" or "down"
+  mode,        \* "free", "voted", "holding" or "down"
   known,       \* how many decisions it has read
   legs,        \* the committed xTs whose legs it has
   givenUp,     \* the xTs that it has reported as broken
@@ -41,14 +41,14 @@ VARIABLES
   topic,       \* its records that block-store-service has not read
 
   excused,     \* xTs that may break, by the limits that the protocol admits
-  rewinds, crashes, bypasses, timeouts, expiries
+  rewinds, crashes, bypasses, expiries
 
 log    == <<decision, vote, parentOf>>
 store  == <<broken, accepted, floor>>
 node   == <<chain, abandoned, final>>
 memory == <<known, legs, givenUp>>
 outbox == <<sent, topic>>
-counts == <<rewinds, crashes, bypasses, timeouts, expiries>>
+counts == <<rewinds, crashes, bypasses, expiries>>
 vars   == <<log, store, node, mode, memory, outbox, excused, counts>>
 
 -----------------------------------------------------------------------------
@@ -76,8 +76,6 @@ Owed == (legs \ givenUp) \ Held(chain)
 Outstanding == (Committed \ broken) \ Held(accepted)
 Lost == {x \in Outstanding : parentOf[x] # accepted}
 
-(* The xT whose decision the sequencer has not read, if it has voted on it.  *)
-Open == IF mode \in {"voted", "holding", "doubt", "unguarded"} THEN {known + 1} ELSE {}
 IsUp == mode # "down"
 
 Init ==
@@ -85,7 +83,7 @@ Init ==
   /\ broken = {} /\ accepted = <<>> /\ floor = 0
   /\ chain = <<>> /\ abandoned = <<>> /\ final = 0
   /\ mode = "free" /\ known = 0 /\ legs = {} /\ givenUp = {} /\ sent = <<>> /\ topic = <<>>
-  /\ excused = {} /\ rewinds = 0 /\ crashes = 0 /\ bypasses = 0 /\ timeouts = 0 /\ expiries = 0
+  /\ excused = {} /\ rewinds = 0 /\ crashes = 0 /\ bypasses = 0 /\ expiries = 0
 
 -----------------------------------------------------------------------------
 (* The publisher                                                             *)
@@ -159,16 +157,6 @@ Hold ==
   /\ mode = "voted" /\ mode' = "holding"
   /\ UNCHANGED <<log, store, node, memory, outbox, excused, counts>>
 
-EndOfHold ==
-  /\ mode = "holding" /\ timeouts < MaxTimeouts
-  /\ mode' = "doubt" /\ timeouts' = timeouts + 1
-  /\ UNCHANGED <<log, store, node, memory, outbox, excused, rewinds, crashes, bypasses, expiries>>
-
-EndOfDoubt ==
-  /\ mode = "doubt" /\ expiries < MaxExpiries
-  /\ mode' = "unguarded" /\ excused' = excused \cup Open /\ expiries' = expiries + 1
-  /\ UNCHANGED <<log, store, node, memory, outbox, rewinds, crashes, bypasses, timeouts>>
-
 ReadDecided ==
   /\ IsUp /\ known < Last /\ decision[known + 1] # "none"
   /\ known' = known + 1 /\ mode' = "free"
@@ -205,7 +193,7 @@ EndOfRestore ==
        /\ parentOf[x] # chain
        /\ givenUp' = givenUp \cup {x} /\ excused' = excused \cup {x}
        /\ topic' = Append(topic, [type |-> "broken", xt |-> x])
-  /\ UNCHANGED <<log, store, node, mode, known, legs, sent, rewinds, crashes, bypasses, timeouts>>
+  /\ UNCHANGED <<log, store, node, mode, known, legs, sent, rewinds, crashes, bypasses>>
 
 (* Lost xTs may need several blocks. A draft always fits, as it did at the vote. *)
 Tops ==
@@ -215,12 +203,11 @@ Tops ==
 
 (* The legs that the mempool section may invalidate.                         *)
 Exposed(top) ==
-  (IF Fault = "the mempool is let in while legs are lost" THEN Owed \ top ELSE {})
-    \cup (IF mode = "unguarded" \/ Fault = "dependent transactions do not wait" THEN Open ELSE {})
+  IF Fault = "the mempool is let in while legs are lost" THEN Owed \ top ELSE {}
 
 MakeBlock ==
   /\ Len(chain) < MaxBlocks /\ sent = chain
-  /\ \/ mode \in {"free", "doubt", "unguarded"}
+  /\ \/ mode = "free"
      \/ mode = "voted" /\ Fault = "the block is not held"
   /\ \E top \in Tops :
        /\ \A x \in top : IsRepeatable(x)
@@ -230,7 +217,7 @@ MakeBlock ==
 Crash ==
   /\ IsUp /\ crashes < MaxCrashes
   /\ mode' = "down" /\ crashes' = crashes + 1 /\ known' = 0 /\ legs' = {} /\ givenUp' = {}
-  /\ UNCHANGED <<log, store, node, outbox, excused, rewinds, bypasses, timeouts, expiries>>
+  /\ UNCHANGED <<log, store, node, outbox, excused, rewinds, bypasses, expiries>>
 
 (* The topics say what is owed, what was sent, and whether a vote is open.   *)
 Recover ==
@@ -256,13 +243,13 @@ Bypass ==
   /\ \E breaks \in {{}, AtStake} :
        /\ chain' = Append(chain, Block({}, breaks))
        /\ excused' = excused \cup breaks
-  /\ UNCHANGED <<log, store, abandoned, final, mode, memory, outbox, rewinds, crashes, timeouts, expiries>>
+  /\ UNCHANGED <<log, store, abandoned, final, mode, memory, outbox, rewinds, crashes, expiries>>
 
 Rewind ==
   /\ rewinds < MaxRewinds
   /\ \E common \in final..(Len(chain) - 1) : chain' = UpTo(chain, common)
   /\ abandoned' = chain /\ rewinds' = rewinds + 1
-  /\ UNCHANGED <<log, store, final, mode, memory, outbox, excused, crashes, bypasses, timeouts, expiries>>
+  /\ UNCHANGED <<log, store, final, mode, memory, outbox, excused, crashes, bypasses, expiries>>
 
 (* The batcher had posted the abandoned blocks, so they come back from L1.   *)
 DeriveAgain ==
@@ -276,7 +263,7 @@ Finalize ==
 
 Next ==
   \/ Start \/ AcceptCandidate \/ Commit \/ Abort \/ Validate \/ ReadFinalized
-  \/ Vote \/ Hold \/ EndOfHold \/ EndOfDoubt \/ ReadDecided \/ EndOfRestore \/ Report \/ GiveUp
+  \/ Vote \/ Hold \/ ReadDecided \/ EndOfRestore \/ Report \/ GiveUp
   \/ MakeBlock \/ Crash \/ Recover
   \/ Bypass \/ Rewind \/ DeriveAgain \/ Finalize
 Spec == Init /\ [][Next]_vars
@@ -302,7 +289,7 @@ NoNeedlessBreak == broken \subseteq Fragile \cup excused
 (* While every block waits for its response, each xT gets the block of its   *)
 (* vote.                                                                     *)
 HoldingBreaksNothing ==
-  timeouts + rewinds + bypasses = 0 =>
+  rewinds + bypasses = 0 =>
     \A x \in Committed : Len(chain) > Len(parentOf[x]) => x \in chain[Len(parentOf[x]) + 1].top
 
 (* An xT is FINALIZED only in a block that op-node can no longer replace.    *)

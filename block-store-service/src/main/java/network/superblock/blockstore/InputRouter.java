@@ -102,6 +102,7 @@ final class InputRouter {
           StartSlot _,
           StartSc _,
           VoteReleased _,
+          SlotRecord.PreCommit _,
           Decided _,
           XtsOverdue _,
           RequestSeal _,
@@ -118,7 +119,7 @@ final class InputRouter {
       case Decided _ -> union(known, inputs.keySet());
       case VoteReleased released -> List.of(released.chain());
       case XtsOverdue overdue -> List.of(overdue.chain());
-      case SlotClosed _, RequestSeal _, LeaderClaim _ -> List.of();
+      case SlotRecord.PreCommit _, SlotClosed _, RequestSeal _, LeaderClaim _ -> List.of();
     };
   }
 

@@ -52,8 +52,6 @@ export function statusTextOf({ chain, report }, slot, now, isHeldUp) {
   if (report.head) words.push(`block #${count(report.head.number)}`);
   if (report.headAt) words.push(`${wholeSeconds(now - Date.parse(report.headAt))} old`);
   words.push(`every ${report.blockTime} s`);
-  if (report.maxBlockDelayMs !== undefined)
-    words.push(`waits only ${report.maxBlockDelayMs / 1000} s for a decision, so an outage can break its xTs`);
   if (report.outstandingXts?.length > 0) words.push(`${plural(report.outstandingXts.length, 'xT')} outstanding`);
   if (report.blocksWithheld > 0) words.push(`${plural(report.blocksWithheld, 'block')} withheld`);
   if (slot && slot.rollups.length > 0 && !slot.rollups.includes(chain)) words.push('not in this slot');

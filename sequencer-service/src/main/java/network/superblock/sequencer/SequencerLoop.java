@@ -7,14 +7,19 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.partner.TerminationRequest;
 import network.superblock.sequencer.disk.BlockJournalFiles;
+import network.superblock.sequencer.disk.TerminationNoteFile;
 import network.superblock.sequencer.domain.Sequencer;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerEffect;
 import network.superblock.sequencer.domain.api.SequencerInput;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.kafka.SequencerWriter;
+import network.superblock.sequencer.partners.PartnerClient;
+import network.superblock.sequencer.partners.PartnerRequests;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.inbox.Inbox;
@@ -35,6 +40,9 @@ final class SequencerLoop {
   private final BiConsumer<Long, ClientCommand> client;
   private final BlockJournalFiles journal;
   private final SequencerWriter outbox;
+  private final TerminationNoteFile note;
+  private final PartnerClient partners;
+  private final PartnerRequests requests;
   private final InstantSource clock;
   private final SequencerMonitor monitor;
   private Instant nextTick = Instant.MAX;
@@ -49,6 +57,9 @@ final class SequencerLoop {
       BiConsumer<Long, ClientCommand> client,
       BlockJournalFiles journal,
       SequencerWriter outbox,
+      TerminationNoteFile note,
+      PartnerClient partners,
+      PartnerRequests requests,
       InstantSource clock,
       SequencerMonitor monitor) {
     this.sequencer = sequencer;
@@ -57,6 +68,9 @@ final class SequencerLoop {
     this.client = client;
     this.journal = journal;
     this.outbox = outbox;
+    this.note = note;
+    this.partners = partners;
+    this.requests = requests;
     this.clock = clock;
     this.monitor = monitor;
   }
@@ -116,6 +130,15 @@ final class SequencerLoop {
         || (command instanceof ClientCommand.Adopt(var block) && !block.includedXts().isEmpty());
   }
 
+  private void call(ChainId partner, TerminationRequest request) {
+    var instance = request.promise().instance();
+    partners.call(
+        partner,
+        request,
+        response ->
+            inbox.at(clock.instant(), new SequencerInput.PartnerResponded(instance, response)));
+  }
+
   private void execute(SequencerEffect effect, Instant now) {
     switch (effect) {
       case SequencerEffect.IssueCommand(var number, var command) -> {
@@ -138,6 +161,18 @@ final class SequencerLoop {
       case SequencerEffect.ReturnPayload(var request, var response) ->
           source.respond(request, response);
       case SequencerEffect.WriteNote(var isOpen) -> source.writeNote(isOpen);
+      case SequencerEffect.WriteTerminationNote(var next) -> note.write(next);
+      case SequencerEffect.CallPartner(var partner, var request) -> call(partner, request);
+      case SequencerEffect.RespondToPartner(var request, var response) ->
+          requests.respond(request, response);
+      case SequencerEffect.Terminated(var instance, var partner, var isCommit) -> {
+        log.warn(
+            "the publisher does not respond: instance {} {} on the word of rollup {}",
+            instance,
+            isCommit ? "commits" : "aborts",
+            partner);
+        monitor.terminated(isCommit);
+      }
       case SequencerEffect.JournalChange change -> journal.queue(change);
       case SequencerEffect.CutDown(var block) -> {
         log.warn("block {} gets only some of the mempool's transactions: all were too slow", block);

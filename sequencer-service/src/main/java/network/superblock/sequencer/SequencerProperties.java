@@ -42,6 +42,8 @@ import org.springframework.validation.annotation.Validated;
  *     anybody can drain the coordinator
  * @param minTip the lowest tip of a leg's transactions, in wei per gas. Legs run first in a block
  * @param blockShare the percentage of a block's gas that all xTs together may use
+ * @param pairsOnly whether to refuse xTs of more than two rollups. An OP Stack rollup that has
+ *     voted on such an xT makes no block until the publisher responds
  * @param nodeTimeout the timeout for requests to the execution client
  * @param publisher the network's URL, which the sequencer calls on behalf of wallets
  * @param secondClient executes users' calls and simulations in place of {@code node}
@@ -64,6 +66,7 @@ public record SequencerProperties(
     @DefaultValue("true") boolean requireTips,
     @DefaultValue("0") @PositiveOrZero long minTip,
     @DefaultValue("50") @Min(1) @Max(100) int blockShare,
+    @DefaultValue("false") boolean pairsOnly,
     @DefaultValue("5s") @DurationMin(nanos = 1) Duration nodeTimeout,
     @NotNull URI publisher,
     @Valid @Nullable SecondClientProperties secondClient,
@@ -98,7 +101,8 @@ public record SequencerProperties(
 
   /** Returns the configured tip and gas rules for legs, ignoring op-batcher's throttling. */
   LegPolicy policy() {
-    return new LegPolicy(requireTips, Wei.of(minTip), blockShare, LegPolicy.Throttle.NONE);
+    return new LegPolicy(
+        requireTips, Wei.of(minTip), blockShare, LegPolicy.Throttle.NONE, pairsOnly);
   }
 
   BlockClock blockClock(Address coordinator) {

@@ -21,6 +21,7 @@ import network.superblock.sequencer.disk.BlockJournalFiles;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.disk.DataDirectoryLock;
 import network.superblock.sequencer.disk.RecentHeadsFile;
+import network.superblock.sequencer.disk.TerminationNoteFile;
 import network.superblock.sequencer.domain.Sequencer;
 import network.superblock.sequencer.domain.api.JournalEntry;
 import network.superblock.sequencer.domain.api.SequencerAlert;
@@ -32,6 +33,8 @@ import network.superblock.sequencer.domain.standalone.OwnHeads;
 import network.superblock.sequencer.kafka.RegisteredSignatures;
 import network.superblock.sequencer.kafka.SequencerInputReader;
 import network.superblock.sequencer.kafka.SequencerWriter;
+import network.superblock.sequencer.partners.PartnerClient;
+import network.superblock.sequencer.partners.PartnerRequests;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.inbox.Inbox;
 import network.superblock.service.inbox.InboxOptions;
@@ -66,6 +69,8 @@ public final class SequencerStarter {
   private final DataDirectory data;
   private final BlockJournalFiles journal;
   private final BlockPreconfirmer preconfirmer;
+  private final PartnerClient partners;
+  private final PartnerRequests requests;
   private final Duration blockTime;
   private final InstantSource clock;
   private final SequencerMonitor monitor;
@@ -80,6 +85,8 @@ public final class SequencerStarter {
       HeadSigner heads,
       DataDirectory data,
       BlockPreconfirmer preconfirmer,
+      PartnerClient partners,
+      PartnerRequests requests,
       BlockClock blockClock,
       InstantSource clock,
       SequencerMonitor monitor) {
@@ -95,6 +102,8 @@ public final class SequencerStarter {
     var _ = new RecentHeadsFile(data);
     this.journal = new BlockJournalFiles(data);
     this.preconfirmer = preconfirmer;
+    this.partners = partners;
+    this.requests = requests;
     this.blockTime = blockClock.blockTime();
     this.clock = clock;
     this.monitor = monitor;
@@ -183,10 +192,23 @@ public final class SequencerStarter {
                           clock.instant(), new SequencerInput.ClientResponded(number, response))));
       // The event loop must close before the Kafka writer and execution client threads it uses.
       run.opened(inbox);
-      var sequencer = new Sequencer(rules, head.head(), head.timestamp(), sent, stored);
+      var note = new TerminationNoteFile(data);
+      var sequencer =
+          new Sequencer(rules, head.head(), head.timestamp(), sent, stored, note.read());
       loop.complete(
           new SequencerLoop(
-              sequencer, source, inbox, threads::submit, journal, outbox, clock, monitor));
+              sequencer,
+              source,
+              inbox,
+              threads::submit,
+              journal,
+              outbox,
+              note,
+              partners,
+              requests,
+              clock,
+              monitor));
+      run.opened(requests.passTo(input -> inbox.at(clock.instant(), input)));
       source.begin(head, inbox::at);
       run.opened(new SequencerInputReader(topics, rules, signatures, inbox, preconfirmer, clock));
     } catch (InterruptedException _) {

@@ -170,7 +170,7 @@ class HostileLegsOnOpStackIT extends HostileLegsContract {
     var heavy = legs.sign(BOB, legs.program());
     var draft = legs.command(List.of(heavy), NOTHING).top().getFirst();
     var lowGas = List.of(legs.sign(ALICE, 0, 100_000, TestLegs.FEE, legs.program()));
-    legs.policy = new LegPolicy(true, Wei.ZERO, 5, LegPolicy.Throttle.NONE);
+    legs.policy = new LegPolicy(true, Wei.ZERO, 5, LegPolicy.Throttle.NONE, false);
 
     var top = List.of(draft, legs.command(List.of(lowGas), NOTHING).top().getFirst());
 

@@ -22,12 +22,22 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.rlp.RlpString;
+import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.AccessListEntry;
 import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
+import network.superblock.messages.codec.TerminationCodec;
+import network.superblock.messages.envelope.VoteSignatures;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.message.partner.TerminationRequest;
+import network.superblock.protocol.message.termination.PartnerStatement;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.service.simulation.AccountsJson;
 import network.superblock.testkit.RawHttp;
@@ -133,6 +143,31 @@ class JsonRpcIT {
 
     assertThat(response.path("networkId").asString()).isEqualTo(TestNetwork.ID.value());
     assertThat(response.path("mailbox").asString()).isEqualTo(rollup.mailbox().toString());
+  }
+
+  @Test
+  void onlyThePartnerInAStartedInstanceMayAskToFinishIt() {
+    var partner = new ChainId(71_042);
+    var ofPartner = TestNetwork.keyOf(new Sender.Sequencer(partner));
+    var ofLeader = TestNetwork.keyOf(new Sender.Publisher(Role.SLOT_SERVICE, "any"));
+
+    fails(-32000, terminate(partner, TestRollup.ALICE, ofLeader));
+    fails(-32000, terminate(partner, ofPartner, ofPartner));
+    fails(-32602, sequencer.call(TerminationRequest.METHOD, "0xff"));
+    fails(-32602, sequencer.call(TerminationRequest.METHOD, "0x" + "00".repeat(513)));
+    assertThat(terminate(partner, ofPartner, ofLeader).has("result")).isTrue();
+    assertThat(sequencer.call(TerminationRequest.METHOD).path("result").toString())
+        .isEqualTo("{\"chainId\":71041,\"leads\":true}");
+  }
+
+  private static JsonNode terminate(ChainId from, SigningKey promiser, SigningKey starter) {
+    var signatures = new VoteSignatures(TestNetwork.ID);
+    var instance = new InstanceId(new Slot(1), new SequenceNumber(0));
+    var word = new PartnerStatement(PartnerStatement.Kind.PROMISE, instance, Hash32.ZERO, from);
+    var promise = word.signed(signatures.sign(word.statement(), promiser));
+    var start = new TerminationRequest(promise, Bytes.EMPTY).startStatement(rollup.chain());
+    var request = new TerminationRequest(promise, signatures.sign(start, starter));
+    return sequencer.call(TerminationRequest.METHOD, TerminationCodec.encode(request).toString());
   }
 
   @Test

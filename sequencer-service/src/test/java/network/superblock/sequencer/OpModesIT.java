@@ -393,7 +393,7 @@ class OpModesIT {
         .atMost(TIMEOUT)
         .untilAsserted(() ->
             assertThat(sequencer.service().health("progress").reason())
-                .contains("last block is", "the decision on xT " + xt.id()));
+                .contains("last block is", "the partner responds on xT " + xt.id()));
     assertThat(sequencer.alarms()).contains("BlockLate");
     assertThat(rollup.height()).isEqualTo(height);
 

@@ -29,7 +29,6 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.building.BlockBuilder;
-import network.superblock.sequencer.domain.client.ClientCommand.Around;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
@@ -106,10 +105,7 @@ class RestoringOnOpStackIT {
     seal(lost.block());
     var attributes = rollup.opNode().planAfter(parent);
 
-    var again =
-        (Built)
-            builder.run(
-                new Repeat(attributes, lost, lost.includedXts(), new Around.OldPools(List.of())));
+    var again = (Built) builder.run(new Repeat(attributes, lost, lost.includedXts(), List.of()));
 
     seal(again.block().rlp());
     var read = (BlockRead) builder.run(new ReadBlock(lost.number()));
@@ -249,19 +245,13 @@ class RestoringOnOpStackIT {
   }
 
   @Test
-  void tracesAndSpeculatesBehindLocalTransactions() throws MalformedRlpException {
+  void tracesTheTopOfABlock() throws MalformedRlpException {
     var leg = legs.sign(ALICE, legs.program().write(5));
     var candidate = build(List.of(leg), List.of(), List.of());
-    var sameNonce = legs.sign(ALICE, legs.program());
-    var other = legs.sign(BOB, legs.program());
 
     var traced = ((Traced) builder.run(new Trace(candidate))).transactions();
     assertThat(traced).hasSize(2).allMatch(it -> it.xt().equals(Optional.of(TestLegs.idOf(leg))));
     assertThat(traced.getLast().sender()).isEqualTo(ALICE.address());
-
-    assertThat(speculate(candidate, List.of(), other)).isInstanceOf(Built.class);
-    assertThat(speculate(candidate, List.of(other), List.of())).isInstanceOf(Built.class);
-    assertUnrepeatable(speculate(candidate, List.of(), sameNonce), candidate, "nonce too low");
   }
 
   /** Adds a read of return data, which fails in a later block because its length is not zero. */
@@ -281,14 +271,7 @@ class RestoringOnOpStackIT {
   }
 
   private CommandResponse restore(L2Block lost, List<XtId> xts) {
-    return builder.run(new Repeat(legs.next(), lost, xts, new Around.OldPools(List.of())));
-  }
-
-  private CommandResponse speculate(L2Block candidate, List<List<Bytes>> draft, List<Bytes> pool) {
-    var command = legs.command(draft, List.of());
-    var behind = new Around.After(build(command, pool));
-    return builder.run(
-        new Repeat(command.attributes(), candidate, candidate.includedXts(), behind));
+    return builder.run(new Repeat(legs.next(), lost, xts, List.of()));
   }
 
   private L2Block build(List<List<Bytes>> top, List<MailboxMessage> inbox, List<Bytes> pool) {

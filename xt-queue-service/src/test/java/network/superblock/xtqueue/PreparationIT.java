@@ -227,7 +227,7 @@ class PreparationIT {
 
   @Test
   void aQuoteObeysTheOperatorsPolicy() {
-    onA.policy = new LegPolicy(true, Wei.of(7_000_000), 50, LegPolicy.Throttle.NONE);
+    onA.policy = new LegPolicy(true, Wei.of(7_000_000), 50, LegPolicy.Throttle.NONE, false);
     onA.announces(0, Wei.of(BASE_FEE), L1Fees.NONE);
     assertThat(firstOfLeg(prepare(call), 0).maxPriorityFeePerGas()).isEqualTo(7_000_000);
 

@@ -1,6 +1,7 @@
 package network.superblock.blockstore.domain;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -69,8 +70,10 @@ final class ChainLogApplier {
     var chain = state.chain();
     var rollup = Objects.requireNonNull(opening.ledger().rollups().get(chain));
     var outstanding = new TreeMap<>(startedIn(state));
-    outstanding.keySet().retainAll(rollup.outstanding().keySet());
-    if (outstanding.size() < rollup.outstanding().size()) {
+    var expected = new HashSet<>(rollup.outstanding().keySet());
+    opening.ledger().undecidedOn(chain).ifPresent(it -> expected.add(it.instance()));
+    outstanding.keySet().retainAll(expected);
+    if (outstanding.size() < expected.size()) {
       return new Unknown(chain, state.term(), state.waiting());
     }
     var head = head(rollup);
@@ -116,7 +119,13 @@ final class ChainLogApplier {
       case VoteReleased released when released.chain().equals(chain.chain()) ->
           release(chain, released);
       case Decided decided -> decide(chain, decided);
-      case VoteReleased _, XtsOverdue _, RequestSeal _, SlotClosed _, LeaderClaim _ -> chain;
+      case VoteReleased _,
+          SlotRecord.PreCommit _,
+          XtsOverdue _,
+          RequestSeal _,
+          SlotClosed _,
+          LeaderClaim _ ->
+          chain;
     };
   }
 

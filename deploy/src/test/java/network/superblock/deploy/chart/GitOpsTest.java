@@ -57,6 +57,16 @@ class GitOpsTest {
   }
 
   @Test
+  void anOpStackSequencerReachesItsPartners() {
+    var rendered = Chart.render(Chart.OP_STACK, "networkPolicy.partnerPorts[0]=9545");
+
+    assertThat(rendered.of("NetworkPolicy"))
+        .filteredOn(it -> Chart.name(it).endsWith("-partners"))
+        .singleElement()
+        .satisfies(it -> assertThat(it.findValuesAsString("port")).containsExactly("9545"));
+  }
+
+  @Test
   void otherPortsStayClosedIfHelmSeesTheUrlsOrTheValuesListThePorts() {
     var listed = Chart.render(Chart.PRODUCTION, "networkPolicy.egressPorts[0]=8547");
     var seen =

@@ -1,5 +1,8 @@
 package network.superblock.contracts;
 
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
@@ -34,6 +37,17 @@ public record RegisteredRollup(
   public RegisteredRollup deactivated() {
     return new RegisteredRollup(
         chain, kind, admin, anchor, sequencer, coordinator, mailbox, endpoint, startingSlot, false);
+  }
+
+  /** Parses the endpoint, for which the registry accepts any text; empty unless it is HTTP(S). */
+  public Optional<URI> httpEndpoint() {
+    try {
+      var address = new URI(endpoint);
+      var isHttp = "http".equals(address.getScheme()) || "https".equals(address.getScheme());
+      return isHttp && address.getHost() != null ? Optional.of(address) : Optional.empty();
+    } catch (URISyntaxException _) {
+      return Optional.empty();
+    }
   }
 
   static RegisteredRollup of(AbiValues values) {

@@ -10,11 +10,13 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PreCommitResponse;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
@@ -56,7 +58,8 @@ public enum MessageType {
   SEQUENCER_CLAIM("sequencer_claim"),
   XTS_OVERDUE("xts_overdue"),
   REWIND_REPORT("rewind_report"),
-  FINALITY_REPORT("finality_report");
+  FINALITY_REPORT("finality_report"),
+  PRE_COMMIT_RESPONSE("pre_commit_response");
 
   private static final Map<String, MessageType> BY_NAME =
       Arrays.stream(values()).collect(toUnmodifiableMap(MessageType::wireName, type -> type));
@@ -82,7 +85,8 @@ public enum MessageType {
       case Vote _ -> VOTE;
       case Decided _ -> DECIDED;
       case StartSlot _ -> START_SLOT;
-      case RequestSeal _ -> REQUEST_SEAL;
+      case RequestSeal _, SlotRecord.PreCommit _ -> REQUEST_SEAL;
+      case PreCommitResponse _ -> PRE_COMMIT_RESPONSE;
       case RollBackAndStartSlot _ -> ROLL_BACK_AND_START_SLOT;
       case L2Block _, CandidateBlock _ -> L2_BLOCK;
       case StartSc _ -> START_SC;

@@ -10,6 +10,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PreCommitResponse;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
@@ -36,6 +37,7 @@ public final class RecordKey {
     return switch (message) {
       case Vote m -> of(m.from());
       case VoteWithdrawn m -> of(m.from());
+      case PreCommitResponse m -> of(m.from());
       case L2Block m -> of(m.chain());
       case CandidateBlock m -> of(m.block().chain());
       case RewindReport m -> of(m.chain());

@@ -44,6 +44,7 @@ final class WritePermissions {
               role == SEQUENCER,
               MessageType.VOTE,
               MessageType.VOTE_WITHDRAWN,
+              MessageType.PRE_COMMIT_RESPONSE,
               MessageType.SEQUENCER_CLAIM);
       case BLOCK ->
           grant(

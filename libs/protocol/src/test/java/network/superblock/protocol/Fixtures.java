@@ -105,7 +105,7 @@ public final class Fixtures {
   }
 
   public static StartSc startSc(InstanceId instance, XtRequest xt) {
-    return new StartSc(instance, Bundle.of(xt));
+    return StartSc.of(instance, Bundle.of(xt));
   }
 
   public static Vote votesFor(InstanceId instance, XtRequest xt, ChainId from, int number) {

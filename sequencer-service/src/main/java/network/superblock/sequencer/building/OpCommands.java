@@ -1,7 +1,6 @@
 package network.superblock.sequencer.building;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -17,7 +16,6 @@ import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.planning.LegPolicy;
-import network.superblock.sequencer.domain.client.ClientCommand.Around;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 import network.superblock.sequencer.domain.client.CommandResponse;
@@ -59,16 +57,12 @@ final class OpCommands {
             "block %s does not contain its original execution".formatted(command.first().ref()));
       }
     }
-    return switch (command.around()) {
-      case Around.After(var block) -> speculate(command, first, block);
-      case Around.OldPools(var later) ->
-          restore(command, first, oldPools(command.first(), later), FIRST_TIMEOUT);
-    };
+    return restore(command, first, oldPools(command.first(), command.later()), FIRST_TIMEOUT);
   }
 
   private CommandResponse restore(
       Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool, Duration timeout) {
-    var top = signedAgain(command, first, 0);
+    var top = signedAgain(command, first);
     // Use no build timeout when rebuilding a reorged block at its original height. A timeout could
     // drop some of the block's mempool transactions, and later xTs may depend on them.
     var built =
@@ -87,7 +81,6 @@ final class OpCommands {
         command,
         first,
         built,
-        command.attributes().depositCount(),
         (payload, receipts) -> {
           var shown =
               first.isEmpty() ? evidence.withoutTop(payload) : blocks.evidenceOf(payload, receipts);
@@ -100,27 +93,6 @@ final class OpCommands {
         });
   }
 
-  private CommandResponse speculate(Repeat command, List<ExecutedTop.Run> first, L2Block base) {
-    var before = BlockBuilder.payload(base);
-    var transactions = before.block().transactions();
-    var forced =
-        new ArrayList<>(
-            transactions.subList(command.attributes().depositCount(), transactions.size()));
-    var drafted = base.includedXts().size();
-    forced.addAll(signedAgain(command, first, drafted == 0 ? 0 : drafted + 1));
-    var built = client.build(command.attributes(), forced);
-    // A block that is too full for the in-doubt xTs does not count as conflicting with them: if
-    // they commit, they get a block of their own.
-    return isFull(built)
-        ? BlockBuilder.unproven(before, List.of(), List.of())
-        : compared(
-            command,
-            first,
-            built,
-            transactions.size(),
-            (payload, _) -> BlockBuilder.unproven(payload, List.of(), List.of()));
-  }
-
   private static boolean isFull(BuildResult built) {
     return built instanceof BuildResult.Refused refused
         && refused.cause() == BuildResult.Cause.BLOCK_FULL;
@@ -129,14 +101,11 @@ final class OpCommands {
   /**
    * Executes a block that re-executes xTs, and calls {@code next} only if their results match those
    * in their original block.
-   *
-   * @param start the index in the block at which the xTs' transactions begin
    */
   private CommandResponse compared(
       Repeat command,
       List<ExecutedTop.Run> first,
       BuildResult built,
-      int start,
       BiFunction<Payload, List<Bytes>, CommandResponse> next) {
     if (built instanceof BuildResult.Refused refused) {
       return blame(first, refused);
@@ -149,6 +118,7 @@ final class OpCommands {
       return next.apply(payload, List.of());
     }
     var receipts = client.receipts(payload);
+    var start = command.attributes().depositCount();
     var runs = blocks.topOf(payload, receipts, start).map(ExecutedTop::runs).orElse(List.of());
     if (runs.size() != first.size()) {
       return new Failed(
@@ -189,10 +159,8 @@ final class OpCommands {
   /**
    * Returns the transactions that re-execute xTs in a new block, with the coordinator's mailbox
    * calls re-signed.
-   *
-   * @param earlierCalls how many coordinator calls precede them in that block
    */
-  private List<Bytes> signedAgain(Repeat command, List<ExecutedTop.Run> runs, int earlierCalls) {
+  private List<Bytes> signedAgain(Repeat command, List<ExecutedTop.Run> runs) {
     if (runs.isEmpty()) {
       return List.of();
     }
@@ -201,7 +169,7 @@ final class OpCommands {
         attributes,
         BlockBuilder.payload(command.first()).block().transactions(),
         runs,
-        builder.nonceAfter(attributes.parent()) + earlierCalls,
+        builder.nonceAfter(attributes.parent()),
         builder.start(attributes).baseFee());
   }
 

@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.Vote;
 import network.superblock.sequencer.domain.api.JournalEntry;
-import network.superblock.sequencer.domain.api.OpRules;
 import network.superblock.sequencer.domain.api.RecentHeads;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerEffect;
@@ -37,12 +39,14 @@ import network.superblock.sequencer.domain.api.SequencerState;
 import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
 import network.superblock.sequencer.domain.api.SequencerState.Waiting;
 import network.superblock.sequencer.domain.api.SequencerStatus;
+import network.superblock.sequencer.domain.api.TerminationNote;
 import network.superblock.sequencer.domain.chain.NextBlock;
 import network.superblock.sequencer.domain.chain.OpNodeBlocks;
 import network.superblock.sequencer.domain.chain.OutstandingXts;
 import network.superblock.sequencer.domain.chain.RollupBlocks;
 import network.superblock.sequencer.domain.opstack.OpBlocks;
 import network.superblock.sequencer.domain.standalone.StandaloneBlocks;
+import network.superblock.sequencer.domain.termination.Termination;
 import network.superblock.sequencer.domain.voting.BundleParticipation.PendingCancellation;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Taken;
 
@@ -53,7 +57,8 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Taken;
  * <p>Each input goes to one of three independent parts. {@link SequencerRecovery} replays the
  * topics at startup and claims the sequencer role. {@link SequencerTable} is the state machine, Q1
  * to Q10. {@link ClientScheduler} issues commands to the execution client. Recovery and the
- * scheduler notify the state machine with a {@link SequencerEvent}.
+ * scheduler notify the state machine with a {@link SequencerEvent}. So does {@link Termination},
+ * which finishes an instance with the partner.
  */
 public final class Sequencer {
 
@@ -65,6 +70,7 @@ public final class Sequencer {
   private final Optional<OpNodeBlocks> opNode;
   private final OutstandingXts outstanding;
   private final SequencerRecovery recovery;
+  private final Termination termination;
   private final SequencerTable table;
   private final ClientScheduler client;
   private final List<SequencerEffect> effects = new ArrayList<>();
@@ -86,7 +92,8 @@ public final class Sequencer {
       BlockRef head,
       Instant timestamp,
       RecentHeads sent,
-      List<JournalEntry> journal) {
+      List<JournalEntry> journal,
+      TerminationNote note) {
     this.rules = rules;
     this.outstanding = new OutstandingXts(rules, this::report);
     if (rules.op().isPresent()) {
@@ -101,7 +108,9 @@ public final class Sequencer {
     }
     blocks.outbox().history().load(sent);
     this.recovery = new SequencerRecovery(rules, blocks, outstanding, effects::add);
-    this.table = new SequencerTable(rules, blocks, outstanding, this::send, this::report);
+    this.termination = new Termination(rules, note, new ThisProcess(), effects::add);
+    this.table =
+        new SequencerTable(rules, blocks, outstanding, termination, this::send, this::report);
     this.client = new ClientScheduler(blocks, effects::add);
   }
 
@@ -157,7 +166,6 @@ public final class Sequencer {
         opNode.map(OpNodeBlocks::closedBlocks).orElse(Set.of()),
         whyHeld.or(() -> outOfSync(now)),
         whyHeld.isPresent(),
-        rules.op().flatMap(OpRules::maxBlockDelay),
         outstanding.ids(),
         isFollowing ? 0 : blocks.outbox().countUnsent(blocks.head()),
         blocks.outbox().countAwaitingVerdict(),
@@ -166,8 +174,12 @@ public final class Sequencer {
   }
 
   private void dispatch(SequencerInput input, Instant now) {
-    if (input instanceof SlotRecordRead) {
+    if (input instanceof SlotRecordRead(var record)) {
       lastRecordAt = now;
+      termination.read(record);
+    }
+    if (input instanceof OwnRecordRead(var term, Vote vote)) {
+      termination.read(term, vote);
     }
     if (input instanceof SlotRecordRead(SlotRecord.Opens opens)) {
       recovery.open(opens.opening());
@@ -194,10 +206,18 @@ public final class Sequencer {
       case ClientResponded e -> client.responded(e, now).ifPresent(event -> table.on(event, now));
       case SequencerInput.ForkAhead e -> table.on(e, now);
       case LeavingChanged e -> table.on(e, now);
-      case SequencerInput.Stopping _ -> {
-        table.on(new LeavingChanged(true), now);
-        opNode.ifPresent(OpNodeBlocks::stop);
+      case SequencerInput.Stopping _ -> table.on(new LeavingChanged(true), now);
+      case SequencerInput.PartnerCalled(var number, var request) -> {
+        var response = termination.respond(request, now);
+        effects.add(new SequencerEffect.RespondToPartner(number, response));
       }
+      case SequencerInput.PartnerResponded(var instance, var response) ->
+          termination
+              .read(instance, response, now)
+              .ifPresent(outcome -> {
+                opNode.ifPresent(OpNodeBlocks::notePartnersOutcome);
+                table.on(outcome, now);
+              });
       case HeadChosen e -> {
         if (requireOpNode().isMadeByAnother(e)) {
           recovery.doubtClaim();
@@ -221,10 +241,14 @@ public final class Sequencer {
       blocks.finishRecovery(table.state(), now);
     }
     table.on(new Ticked(), now);
+    if (hasReadHistory) {
+      termination.advance(table.state(), now);
+    }
     client.advance(table.state(), now);
     // Record on disk that a vote may be pending before any vote is sent.
     opNode.flatMap(op -> op.noteToWrite(table.state())).ifPresent(effects::addFirst);
-    return Stream.concat(table.wakeTimes(), client.wakeTimes())
+    return Stream.of(table.wakeTimes(), termination.wakeTimes(), client.wakeTimes())
+        .flatMap(times -> times)
         .filter(time -> time.isAfter(now))
         .min(Instant::compareTo);
   }
@@ -270,5 +294,25 @@ public final class Sequencer {
 
   private void report(SequencerAlert alert) {
     effects.add(new Report(alert));
+  }
+
+  private final class ThisProcess implements Termination.OwnProcess {
+
+    @Override
+    public Term term() {
+      return recovery.term();
+    }
+
+    @Override
+    public BlockNumber head() {
+      return blocks.head().number();
+    }
+
+    @Override
+    public boolean isSoleVoter() {
+      return holdsClaim()
+          && !recovery.awaitsClaim()
+          && opNode.map(OpNodeBlocks::isSoleProducer).orElse(true);
+    }
   }
 }

@@ -106,7 +106,7 @@ final class SequencerRecovery {
     switch (record) {
       case Opens r -> {
         outstanding.read(r.opening());
-        votes.open(r.slot());
+        votes.open(r.slot(), r.opening().ledger().undecidedOn(chain));
       }
       case StartSc r when outstanding.startsHere(r) ->
           votes.start(r.instance(), r.bundle().firstId());
@@ -117,7 +117,12 @@ final class SequencerRecovery {
         }
       }
       case RequestSeal r -> outstanding.seal(r.slot());
-      case LeaderClaim _, StartSc _, VoteReleased _, XtsOverdue _, SlotClosed _ -> {}
+      case LeaderClaim _,
+          StartSc _,
+          SlotRecord.PreCommit _,
+          VoteReleased _,
+          XtsOverdue _,
+          SlotClosed _ -> {}
     }
   }
 

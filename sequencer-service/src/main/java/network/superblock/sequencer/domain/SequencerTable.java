@@ -23,6 +23,7 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.PreCommit;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
@@ -36,6 +37,8 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerEvent;
 import network.superblock.sequencer.domain.api.SequencerEvent.NewHead;
+import network.superblock.sequencer.domain.api.SequencerEvent.PartnerAborted;
+import network.superblock.sequencer.domain.api.SequencerEvent.PartnerCommitted;
 import network.superblock.sequencer.domain.api.SequencerEvent.Recovered;
 import network.superblock.sequencer.domain.api.SequencerEvent.TrialExecuted;
 import network.superblock.sequencer.domain.api.SequencerEvent.TrialFailed;
@@ -56,6 +59,7 @@ import network.superblock.sequencer.domain.api.SequencerState.Waiting;
 import network.superblock.sequencer.domain.chain.OutstandingXts;
 import network.superblock.sequencer.domain.chain.RollupBlocks;
 import network.superblock.sequencer.domain.chain.VerdictApplier;
+import network.superblock.sequencer.domain.termination.Termination;
 import network.superblock.sequencer.domain.voting.BundleLegs;
 import network.superblock.sequencer.domain.voting.BundleParticipation;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Inherited;
@@ -68,7 +72,8 @@ import network.superblock.sequencer.domain.voting.XtVoting;
 
 /**
  * The sequencer's state machine: for each state and event, what it does and which state follows.
- * The first row that matches applies. See docs/spec/sequencer.md, Q1 to Q10.
+ * The first row that matches applies. See docs/spec/sequencer.md, Q1 to Q10, and
+ * docs/spec/termination.md.
  */
 final class SequencerTable {
 
@@ -82,6 +87,7 @@ final class SequencerTable {
   private final OutstandingXts outstanding;
   private final Consumer<SequencerAlert> alerts;
   private final XtVoting voting;
+  private final Termination termination;
   private final Readiness readiness;
   private final VerdictApplier verdicts;
 
@@ -99,8 +105,10 @@ final class SequencerTable {
       SequencerRules rules,
       RollupBlocks blocks,
       OutstandingXts outstanding,
+      Termination termination,
       Consumer<ProtocolMessage> topics,
       Consumer<SequencerAlert> alerts) {
+    this.termination = termination;
     this.rules = rules;
     this.blocks = blocks;
     this.outstanding = outstanding;
@@ -133,7 +141,11 @@ final class SequencerTable {
       case When(BuildingLocked(Inherited p), SlotRecordRead(VoteReleased r)) when releases(p, r) ->
           refuseInherited(p);
       case When(BuildingLocked(Inherited p), SlotRecordRead(Opens r)) when precedes(r, p) ->
-          openBeforeInherited(r.opening(), now);
+          openDuringInstance(r.opening(), now);
+
+      // T1: a pre-committed instance outlasts its slot
+      case When(BuildingLocked(var p), SlotRecordRead(Opens r)) when outlasts(p, r) ->
+          openDuringInstance(r.opening(), now);
 
       // Q1, Q1b: a slot starts
       case When(_, SlotRecordRead(Opens r)) when readiness.isLater(r.slot()) ->
@@ -162,11 +174,24 @@ final class SequencerTable {
       case When(BuildingLocked(Unvoted p), TrialFailed(var why)) -> blameClient(p, why);
       case When(BuildingLocked(Unvoted p), Ticked _) when readiness.waitReason(now).isPresent() ->
           refuseForNow(p, now);
+      case When(BuildingLocked(Unvoted p), Ticked _) when !termination.mayVote(p.instance()) ->
+          refuseFinished(p);
       case When(BuildingLocked(Unvoted p), Ticked _) when !barred(p, now).isEmpty() ->
           blameBarred(p, now);
       // Q3: the legs succeeded earlier, when the rollup could not vote, so retry the commit vote
       case When(BuildingLocked(Unvoted p), Ticked _) when p.legs().haveSucceeded() ->
           voteIfDone(p, now);
+
+      // T3, T6: the outcome is certain before the publisher's decision arrives
+      case When(BuildingLocked(var p), SlotRecordRead(PreCommit r))
+          when countsOpenVote(p, r) && termination.mayActOn(r) ->
+          actOn(r, now);
+      case When(BuildingLocked(Withdrawn p), PartnerCommitted(var r)) when countsOpenVote(p, r) ->
+          actOn(r, now);
+      case When(BuildingLocked(Withdrawn p), PartnerAborted(var instance)) when isOf(p, instance) ->
+          abandon(instance, now);
+      case When(_, SlotRecordRead(Decided r)) when termination.contradictsPartner(r) ->
+          followLeader(r);
 
       // Q5: the publisher's decision arrives
       case When(BuildingLocked(var p), SlotRecordRead(Decided r))
@@ -215,6 +240,9 @@ final class SequencerTable {
           When(_, SlotRecordRead(Opens _)),
           When(_, SlotRecordRead(StartSc _)),
           When(_, SlotRecordRead(VoteReleased _)),
+          When(_, SlotRecordRead(PreCommit _)),
+          When(_, PartnerCommitted _),
+          When(_, PartnerAborted _),
           When(_, SlotRecordRead(Decided _)),
           When(_, SlotRecordRead(XtsOverdue _)),
           When(_, SlotRecordRead(SlotClosed _)),
@@ -239,6 +267,17 @@ final class SequencerTable {
    */
   private boolean precedes(Opens opens, Inherited inherited) {
     return readiness.isLater(opens.slot()) && !opens.slot().isAfter(inherited.instance().slot());
+  }
+
+  private boolean outlasts(BundleParticipation participation, Opens opens) {
+    return readiness.isLater(opens.slot())
+        && opens.opening().ledger().undecided().containsKey(participation.instance());
+  }
+
+  private boolean countsOpenVote(BundleParticipation participation, PreCommit record) {
+    return (participation instanceof Voted || participation instanceof Withdrawn)
+        && isOf(participation, record.instance())
+        && !countsAnotherVote(participation, record.asDecided());
   }
 
   private boolean releases(PendingCancellation withdrawal, VoteReleased release) {
@@ -314,7 +353,7 @@ final class SequencerTable {
         voting.refuse(inherited.instance(), inherited.xt(), inherited.number(), why));
   }
 
-  private SequencerState openBeforeInherited(SlotOpening slot, Instant now) {
+  private SequencerState openDuringInstance(SlotOpening slot, Instant now) {
     var _ = open(slot, now);
     return state;
   }
@@ -362,7 +401,9 @@ final class SequencerTable {
   private SequencerState voteIfDone(Unvoted unvoted, Instant now) {
     // The last trial build is still valid, because a new head would have forced another one.
     var executed = lastTrial.orElseThrow();
-    if (!blocks.canVote() || !blocks.next().acceptsVotes(now)) {
+    if (!blocks.canVote()
+        || !blocks.next().acceptsVotes(now)
+        || !termination.mayVote(unvoted.instance())) {
       return new BuildingLocked(unvoted);
     }
     var candidate = rules.block(executed.built().block(), executed.trial().top());
@@ -373,7 +414,8 @@ final class SequencerTable {
             .filter(it -> it.compareTo(unvoted.instance()) > 0)
             .or(() -> Optional.of(unvoted.instance()));
     var overdueAt = executed.trial().attributes().timestamp().plus(RESPONSE_TIMEOUT);
-    return new BuildingLocked(voting.vote(unvoted, candidate, overdueAt));
+    var role = termination.vote(unvoted.instance());
+    return new BuildingLocked(voting.vote(unvoted, candidate, overdueAt, role));
   }
 
   private SequencerState awaitNextBlock(Unvoted unvoted) {
@@ -386,6 +428,12 @@ final class SequencerTable {
     return new BuildingLocked(voting.refuse(unvoted, why, List.of()));
   }
 
+  private SequencerState refuseFinished(Unvoted unvoted) {
+    var why =
+        new VoteRefusal(RECOVERING, "it has given up the instance, or has only just begun to lead");
+    return new BuildingLocked(voting.refuse(unvoted, why, List.of()));
+  }
+
   private SequencerState blameBarred(Unvoted unvoted, Instant now) {
     var barred = barred(unvoted, now);
     return new BuildingLocked(
@@ -395,6 +443,32 @@ final class SequencerTable {
   private SequencerState blameClient(Unvoted unvoted, String detail) {
     return new BuildingLocked(
         voting.refuse(unvoted, new VoteRefusal(NODE_UNAVAILABLE, detail), List.of()));
+  }
+
+  /** Takes a pre-commit for the decision, as in Q5, and acks it if its votes prove it. */
+  private SequencerState actOn(PreCommit record, Instant now) {
+    var decision = record.asDecided();
+    var next = next(new SlotRecordRead(decision), now);
+    if (!outstanding.commitsHere(decision)) {
+      termination.acted(record);
+    }
+    return next;
+  }
+
+  private SequencerState abandon(InstanceId instance, Instant now) {
+    termination.abandoned(instance);
+    return readiness.idle(now);
+  }
+
+  /** The block store goes by the leader's decision, so the rollup owes exactly what it commits. */
+  private SequencerState followLeader(Decided decided) {
+    alerts.accept(new SequencerAlert.PartnerContradicted(decided.instance()));
+    if (outstanding.commitsHere(decided)) {
+      outstanding.read(decided);
+    } else if (!decided.decision().isCommit()) {
+      outstanding.forget(decided.instance());
+    }
+    return state;
   }
 
   private SequencerState refuseCommit(Decided commit, Instant now) {

@@ -19,11 +19,13 @@ import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.message.partner.TerminationRequest;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.sequencer.SequencerProperties;
 import network.superblock.sequencer.calls.PublicCalls;
 import network.superblock.sequencer.l1.SettledTags;
+import network.superblock.sequencer.partners.PartnerRequests;
 import network.superblock.service.security.Caller;
 import network.superblock.service.simulation.AccountsJson;
 import network.superblock.service.simulation.SimulateLegRequest;
@@ -31,6 +33,7 @@ import network.superblock.service.simulation.SimulationJson;
 import network.superblock.service.simulation.SimulationPurpose;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -46,6 +49,7 @@ final class RpcMethods {
   private final PublicCalls calls;
   private final SimulateLegRpcMethod simulations;
   private final WalletPublisherClient publisher;
+  private final PartnerRequests partners;
   private final SettledTags tags;
   private final NetworkId network;
   private final ChainId chain;
@@ -56,6 +60,7 @@ final class RpcMethods {
       PublicCalls calls,
       SimulateLegRpcMethod simulations,
       WalletPublisherClient publisher,
+      PartnerRequests partners,
       SettledTags tags,
       SequencerProperties settings,
       NetworkId network,
@@ -67,6 +72,7 @@ final class RpcMethods {
     this.calls = calls;
     this.simulations = simulations;
     this.publisher = publisher;
+    this.partners = partners;
     this.tags = tags;
   }
 
@@ -81,6 +87,7 @@ final class RpcMethods {
       case SimulationJson.BUNDLE_METHOD -> plan(caller, given.path(0));
       case MailboxContract.CROSSING_METHOD ->
           withoutSettledTags(caller, given).flatMap(it -> calls.crosses(caller, mailbox, it));
+      case TerminationRequest.METHOD -> terminate(given);
       case "superblock_getCallLogs" -> calls.logsOfCall(caller, given);
       case AnnouncedBlock.METHOD -> calls.read(caller, simulations::nextBlock);
       case "superblock_getNetwork" ->
@@ -100,6 +107,15 @@ final class RpcMethods {
           fillNonce(caller, given.path(0)).then(Mono.defer(() -> forward(caller, method, given)));
       default -> forward(caller, method, given);
     };
+  }
+
+  /** Serves a partner without a permit for the client, since users' calls may hold them all. */
+  private Mono<JsonNode> terminate(ArrayNode given) {
+    return given.isEmpty()
+        ? Mono.just(partners.describe())
+        : Mono.<JsonNode>fromCallable(
+                () -> NODES.stringNode(partners.respondTo(bytes(given)).toString()))
+            .subscribeOn(Schedulers.boundedElastic());
   }
 
   private Mono<JsonNode> simulate(Caller caller, JsonNode request) {

@@ -7,6 +7,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.envelope.KeyRing;
 import network.superblock.messages.envelope.VoteSignatures;
@@ -37,12 +38,19 @@ public final class RegisteredSignatures implements SequencerSignatures {
 
   @Override
   public boolean isVoteOf(ChainId chain, Hash32 statement, Bytes signature) {
-    return isKeyOf(chain, votes.signerOf(statement, signature));
+    return isKeyOf(new Sender.Sequencer(chain), votes.signerOf(statement, signature));
   }
 
   @Override
   public boolean isHeadOf(ChainId chain, BlockRef block, HeadSignature head) {
-    return isKeyOf(chain, heads.signerOf(chain, block, head));
+    return isKeyOf(new Sender.Sequencer(chain), heads.signerOf(chain, block, head));
+  }
+
+  @Override
+  public boolean isLeaders(Hash32 statement, Bytes signature) {
+    // The registry lists the keys of a role, whichever replica holds them.
+    return isKeyOf(
+        new Sender.Publisher(Role.SLOT_SERVICE, "any"), votes.signerOf(statement, signature));
   }
 
   /**
@@ -69,13 +77,13 @@ public final class RegisteredSignatures implements SequencerSignatures {
     }
   }
 
-  /**
-   * Returns whether the L1 registry recently listed the signer as the rollup's sequencer. The
-   * registry is always loaded before any Kafka record is read.
-   */
-  private boolean isKeyOf(ChainId chain, Optional<Address> signer) {
-    return signer
-        .filter(registry.recent().keysOf(new Sender.Sequencer(chain))::contains)
-        .isPresent();
+  /** Returns whether the L1 registry recently listed the signer as the sender's key. */
+  private boolean isKeyOf(Sender sender, Optional<Address> signer) {
+    try {
+      return signer.filter(registry.recent().keysOf(sender)::contains).isPresent();
+    } catch (UnavailableException _) {
+      // Only a partner's call can come before the registry has been read.
+      return false;
+    }
   }
 }

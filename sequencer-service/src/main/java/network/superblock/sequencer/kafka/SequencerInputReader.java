@@ -187,6 +187,10 @@ public final class SequencerInputReader implements AutoCloseable {
         && commit.votes().containsKey(chain)) {
       signatures.refreshVoterKeys(instance, xts, CommitProof.of(commit), l1Block);
     }
+    if (entry.record() instanceof SlotRecord.PreCommit(var instance, var xts, var commit, _)
+        && commit.votes().containsKey(chain)) {
+      signatures.refreshVoterKeys(instance, xts, CommitProof.of(commit), l1Block);
+    }
     if (entry.record() instanceof SlotRecord.Opens opens) {
       var ledger = opens.opening().ledger();
       ledger

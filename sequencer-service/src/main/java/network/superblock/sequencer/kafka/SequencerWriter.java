@@ -12,6 +12,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PreCommitResponse;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
@@ -141,7 +142,7 @@ public final class SequencerWriter implements AutoCloseable {
 
   private static Topic topicOf(ProtocolMessage message) {
     return switch (message) {
-      case Vote _, VoteWithdrawn _ -> Topic.VOTE;
+      case Vote _, VoteWithdrawn _, PreCommitResponse _ -> Topic.VOTE;
       case L2Block _, CandidateBlock _, BlockRequest _, RewindReport _, FinalityReport _ ->
           Topic.BLOCK;
       default -> throw new IllegalArgumentException("no sequencer sends a " + message.getClass());

@@ -43,7 +43,6 @@ public final class ModeSwitch implements SmartLifecycle {
   private final EngineProxy proxy;
   private final Optional<Conductor> conductor;
   private final ModeFile file;
-  private final String maxBlockDelay;
   private final Duration minL1Depth;
   private final SequencerStarter starter;
   private final BlockTranslator blocks;
@@ -88,7 +87,6 @@ public final class ModeSwitch implements SmartLifecycle {
     this.proxy = proxy;
     this.conductor = Optional.ofNullable(settings.conductor()).map(Conductor::new);
     this.file = new ModeFile(data);
-    this.maxBlockDelay = settings.maxBlockDelay();
     this.minL1Depth = minL1Depth;
     this.starter = starter;
     this.blocks = blocks;
@@ -119,7 +117,6 @@ public final class ModeSwitch implements SmartLifecycle {
         modeOf(now),
         since,
         switchingTo,
-        maxBlockDelay,
         monitor.report().blockTime(),
         minL1Depth.toSeconds(),
         engineMeters.addedTimes(),

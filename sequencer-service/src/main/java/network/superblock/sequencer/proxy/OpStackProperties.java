@@ -3,11 +3,9 @@ package network.superblock.sequencer.proxy;
 import jakarta.validation.constraints.NotNull;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Optional;
 import network.superblock.sequencer.domain.api.OpRules;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.boot.convert.DurationStyle;
 
 /**
  * The settings of a sequencer that follows op-node instead of running standalone.
@@ -15,11 +13,7 @@ import org.springframework.boot.convert.DurationStyle;
  * @param port the Engine API port for op-node, on the service's {@code server.address}. It requires
  *     the execution client's JWT secret
  * @param opNode op-node's JSON-RPC URL, from which the rollup's fork schedule is read
- * @param maxBlockDelay how long a block waits for the decision on a vote. If this is limited, e.g.
- *     to {@code 3s}, a publisher outage can leave an xT executed only on the other rollups
  * @param maxSafeLag the sequencer does not vote while the safe head is older than this
- * @param maxDoubt how long transactions that conflict with an in-doubt bundle are kept out of
- *     blocks
  * @param maxRestore how long the sequencer tries to restore a lost xT, during which blocks take no
  *     mempool transactions. Voting also stops this long before an unsupported hard fork
  * @param conductor the JSON-RPC URL of this node's op-conductor, which is asked to transfer
@@ -28,16 +22,12 @@ import org.springframework.boot.convert.DurationStyle;
 public record OpStackProperties(
     int port,
     @NotNull URI opNode,
-    @DefaultValue("unlimited") String maxBlockDelay,
     @DefaultValue("30m") Duration maxSafeLag,
-    @DefaultValue("2m") Duration maxDoubt,
     @DefaultValue("10m") Duration maxRestore,
     @Nullable URI conductor) {
 
   /** The name of the port setting whose presence enables the Engine API proxy for op-node. */
   public static final String PORT = "superblock.sequencer.op-stack.port";
-
-  private static final String UNLIMITED = "unlimited";
 
   public OpStackProperties {
     if (port < 1 || port > 65_535) {
@@ -48,7 +38,6 @@ public record OpStackProperties(
       throw new IllegalArgumentException(
           "superblock.sequencer.op-stack.op-node is missing: give op-node's JSON-RPC");
     }
-    var _ = parse(maxBlockDelay);
   }
 
   /**
@@ -57,18 +46,6 @@ public record OpStackProperties(
    * @param minL1Depth how old a block's L1 origin must be for the sequencer to vote
    */
   public OpRules rules(Duration minL1Depth) {
-    return new OpRules(parse(maxBlockDelay), maxSafeLag, maxDoubt, maxRestore, minL1Depth);
-  }
-
-  private static Optional<Duration> parse(String delay) {
-    if (delay.equals(UNLIMITED)) {
-      return Optional.empty();
-    }
-    if (!delay.matches("\\d{1,9}(ms|s|m|h)")) {
-      throw new IllegalArgumentException(
-          "superblock.sequencer.op-stack.max-block-delay must be a duration such as 3s, or "
-              + UNLIMITED);
-    }
-    return Optional.of(DurationStyle.SIMPLE.parse(delay));
+    return new OpRules(maxSafeLag, maxRestore, minL1Depth);
   }
 }

@@ -45,7 +45,6 @@ final class BlocksHealth implements HealthIndicator {
     var age = report.headAt().map(at -> Duration.between(at, clock.instant()));
     var health = Health.up();
     age.ifPresent(it -> health.withDetail("lastBlockAgeSeconds", Math.max(0, it.toSeconds())));
-    report.maxBlockDelayMs().ifPresent(it -> health.withDetail("maxBlockDelayMs", it));
     monitor.forkWarning().ifPresent(it -> health.withDetail("forkWarning", it));
     Optional.of(monitor.versionWarnings())
         .filter(it -> !it.isEmpty())

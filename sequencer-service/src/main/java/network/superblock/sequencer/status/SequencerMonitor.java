@@ -98,6 +98,8 @@ public final class SequencerMonitor {
     for (var kind : SequencerAlert.class.getPermittedSubclasses()) {
       meters.counter("superblock.sequencer.alarms", "kind", kind.getSimpleName());
     }
+    // Register the counters at 0, or Prometheus would miss their first increments.
+    var _ = List.of(terminations(true), terminations(false));
     gauge("superblock.sequencer.outstanding", s -> s.outstanding().size());
     gauge("superblock.sequencer.withheld", SequencerStatus::withheld);
     gauge("superblock.sequencer.in.sync", s -> outOfSync(s).isEmpty() ? 1 : 0);
@@ -126,7 +128,7 @@ public final class SequencerMonitor {
   }
 
   /** Returns whether this process is an op-conductor follower, so another may be sequencing. */
-  boolean isFollowing() {
+  public boolean isFollowing() {
     return unknownFork.isEmpty()
         && status
             .filter(now ->
@@ -216,6 +218,16 @@ public final class SequencerMonitor {
 
   public void cutDown() {
     meters.counter("superblock.sequencer.low.gas.blocks").increment();
+  }
+
+  /** Counts an instance that this rollup has finished with its partner, without the leader. */
+  public void terminated(boolean isCommit) {
+    terminations(isCommit).increment();
+  }
+
+  private Counter terminations(boolean isCommit) {
+    return meters.counter(
+        "superblock.sequencer.terminations", "outcome", isCommit ? "commit" : "abort");
   }
 
   public void fellBack() {

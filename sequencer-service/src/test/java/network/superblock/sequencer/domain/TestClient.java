@@ -222,9 +222,6 @@ public final class TestClient {
   private CommandResponse repeat(ClientCommand.Repeat command) {
     var attributes = command.attributes();
     var parts = new ArrayList<String>();
-    if (command.around() instanceof ClientCommand.Around.After(var block)) {
-      parts.addAll(partsOf(block.block()));
-    }
     for (var leg : partsOf(command.first().block())) {
       var xt = legs.get(leg);
       if (xt != null && command.xts().contains(xt)) {
@@ -234,12 +231,10 @@ public final class TestClient {
         parts.add(leg);
       }
     }
-    if (command.around() instanceof ClientCommand.Around.OldPools(var later)) {
-      Stream.concat(Stream.of(command.first()), later.stream())
-          .flatMap(block -> partsOf(block.block()).stream())
-          .filter(part -> !legs.containsKey(part))
-          .forEach(parts::add);
-    }
+    Stream.concat(Stream.of(command.first()), command.later().stream())
+        .flatMap(block -> partsOf(block.block()).stream())
+        .filter(part -> !legs.containsKey(part))
+        .forEach(parts::add);
     var block = block(attributes, String.join(" ", parts));
     var onlyReceipts = new BlockEvidence(List.of(Bytes.EMPTY), List.of(), List.of());
     return new CommandResponse.Built(provesRepeats ? block : with(block, onlyReceipts), List.of());

@@ -52,6 +52,8 @@ import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.LostBundle;
+import network.superblock.protocol.message.partner.TerminationRequest;
+import network.superblock.protocol.message.partner.TerminationResponse;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.message.settlement.Ledger;
@@ -78,6 +80,7 @@ import network.superblock.sequencer.domain.api.SequencerInput.ClaimRead;
 import network.superblock.sequencer.domain.api.SequencerInput.OwnRecordRead;
 import network.superblock.sequencer.domain.api.SequencerRules;
 import network.superblock.sequencer.domain.api.SequencerStatus;
+import network.superblock.sequencer.domain.api.TerminationNote;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.standalone.BlockClock;
@@ -130,6 +133,13 @@ public final class TestRollup {
 
   /** Whether the rollup's claims get lost on their way to Kafka. */
   public boolean losesClaims;
+
+  public TerminationNote terminationNote = TerminationNote.NONE;
+
+  /** The rollup's calls to its partner. */
+  public final List<TerminationRequest> calls = new ArrayList<>();
+
+  private final List<TerminationResponse> responses = new ArrayList<>();
 
   private Sequencer sequencer;
   private Optional<BlockAttributes> next = Optional.empty();
@@ -189,7 +199,8 @@ public final class TestRollup {
         client.head().ref(),
         client.head().timestamp(),
         stored,
-        journal.values().stream().map(WriteEntry::entry).toList());
+        journal.values().stream().map(WriteEntry::entry).toList(),
+        terminationNote);
   }
 
   private LegBinding bindingOf(XtRequest xt, ChainId chain) {
@@ -382,7 +393,8 @@ public final class TestRollup {
                     unsettled,
                     RollBacks.NONE,
                     new TreeMap<>(),
-                    commits))));
+                    commits,
+                    new TreeMap<>()))));
   }
 
   /** The next opening names this block as accepted, whatever it is. */
@@ -433,6 +445,22 @@ public final class TestRollup {
     instances.put(bundle.firstId(), instance);
     read(new SlotRecord.StartSc(instance, bundle));
     return instance;
+  }
+
+  /** Starts an instance that the two sequencers may finish without the leader. */
+  public InstanceId startPair(Bundle bundle) {
+    var start =
+        new SlotRecord.StartSc(
+            new InstanceId(new Slot(slot), new SequenceNumber(sequence++)), bundle);
+    instances.put(bundle.firstId(), start.instance());
+    read(new SlotRecord.StartSc(start.instance(), bundle, Optional.of(start.statement().bytes())));
+    return start.instance();
+  }
+
+  /** Returns the rollup's response to its partner's call. */
+  public TerminationResponse calledWith(TerminationRequest request) {
+    on(new SequencerInput.PartnerCalled(0, request));
+    return responses.removeLast();
   }
 
   public void startBundle(String... names) {
@@ -690,7 +718,10 @@ public final class TestRollup {
         on(new SequencerInput.ClientResponded(number, client.respond(wanted)));
       }
       case SequencerEffect.FellBack(var block, _) -> fallbacks.add(block.value());
-      case SequencerEffect.CutDown _ -> {}
+      case SequencerEffect.CutDown _, SequencerEffect.Terminated _ -> {}
+      case SequencerEffect.WriteTerminationNote(var written) -> terminationNote = written;
+      case SequencerEffect.CallPartner(_, var request) -> calls.add(request);
+      case SequencerEffect.RespondToPartner(_, var response) -> responses.add(response);
       case SequencerEffect.WriteNote(var isOpen) -> note = note.withOpen(isOpen);
       case SequencerEffect.Claim _ when losesClaims -> {}
       case SequencerEffect.Claim(var topic, var claim) -> own(new ClaimRead(topic, claim));

@@ -8,12 +8,13 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.block.HeadSignature;
+import network.superblock.protocol.message.termination.PartnerStatement;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
 import network.superblock.sequencer.domain.api.SequencerSignatures;
 
 /** Stands in for keys: a signature is the signer's chain id, followed by what it signs. */
-final class TestSignatures implements SequencerSignatures {
+public final class TestSignatures implements SequencerSignatures {
 
   static CountedVote sign(Vote vote) {
     var ballot = (Ballot.Commit) vote.ballot();
@@ -35,6 +36,16 @@ final class TestSignatures implements SequencerSignatures {
   @Override
   public boolean isHeadOf(ChainId chain, BlockRef block, HeadSignature head) {
     return head.signature().equals(signature(chain, block.hash()));
+  }
+
+  public static PartnerStatement sign(PartnerStatement word) {
+    return word.signed(signature(word.from(), word.statement()));
+  }
+
+  /** The leader's signature is the statement itself. */
+  @Override
+  public boolean isLeaders(Hash32 statement, Bytes signature) {
+    return signature.equals(statement.bytes());
   }
 
   private static Bytes signature(ChainId signer, Hash32 signed) {

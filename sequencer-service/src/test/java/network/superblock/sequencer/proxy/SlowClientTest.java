@@ -191,8 +191,7 @@ class SlowClientTest {
   @SuppressWarnings("NullAway") // The mode observe starts no sequencer and reads no registry.
   private ModeSwitch modeSwitch() {
     var any = Duration.ofSeconds(2);
-    var settings =
-        new OpStackProperties(1, URI.create("http://127.0.0.1:1"), "3s", any, any, any, null);
+    var settings = new OpStackProperties(1, URI.create("http://127.0.0.1:1"), any, any, null);
     var monitor = new SequencerMonitor(CHAIN, new BlockClock(any, ANYBODY), null, meters, clock);
     var data = new DataDirectory(folder);
     return new ModeSwitch(proxy, settings, any, data, null, blocks, monitor, meters, clock);

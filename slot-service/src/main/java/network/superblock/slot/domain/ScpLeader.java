@@ -23,6 +23,7 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.termination.TerminationRole;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CommitProof;
 import network.superblock.protocol.message.vote.Decision;
@@ -105,6 +106,14 @@ public record ScpLeader(
    */
   private static Decision unlessRootsDiffer(Decision.Commit commit) {
     return CommitProof.of(commit).disagreement().map(Decision::abort).orElse(commit);
+  }
+
+  /** Returns whether a commit needs an ack, because a participant may act on its partner's word. */
+  boolean needsPreCommit() {
+    return TerminationRole.needPreCommit(
+        participants.values().stream()
+            .map(it -> it.votes().sequencedValues().getLast().termination())
+            .toList());
   }
 
   /** Returns the abort reason for a vote timeout (spec row P5). */

@@ -162,8 +162,8 @@ final class SlotDriver {
       if (record instanceof SlotRecord.StartSc start) {
         deadlines.put(start.instance(), now.plus(schedule.scpTimer()));
       }
-      if (record instanceof SlotRecord.Decided decided) {
-        deadlines.remove(decided.instance());
+      if (record instanceof SlotRecord.Decided || record instanceof SlotRecord.PreCommit) {
+        deadlines.remove(((SlotRecord.OfInstance) record).instance());
       }
       records.add(record);
     }

@@ -7,6 +7,7 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.PreCommit;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
@@ -53,6 +54,12 @@ public final class SlotLogApplier {
       case StartSc start
           when state instanceof InSlot s && start.instance().equals(s.openSlot().nextInstance()) ->
           start(s, start);
+      case PreCommit pre
+          when state instanceof InSlot s && s.running().containsKey(pre.instance()) ->
+          preCommit(s, pre);
+      case PreCommit pre when state.ledger().undecided().containsKey(pre.instance()) -> state;
+      case Decided decided when state.ledger().undecided().containsKey(decided.instance()) ->
+          state.with(state.ledger().decided(decided));
       case Decided decided
           when state instanceof InSlot s && s.running().containsKey(decided.instance()) ->
           decide(s, decided);
@@ -65,7 +72,7 @@ public final class SlotLogApplier {
       case SlotClosed closed
           when !state.ledger().isClosed() && closed.slot().equals(state.ledger().sealed()) ->
           state.with(state.ledger().closed(closed));
-      case Opens _, StartSc _, Decided _, RequestSeal _, SlotClosed _ ->
+      case Opens _, StartSc _, PreCommit _, Decided _, RequestSeal _, SlotClosed _ ->
           throw new IllegalStateException(
               record.getClass().getSimpleName()
                   + " cannot follow in "
@@ -79,6 +86,12 @@ public final class SlotLogApplier {
     var running = new TreeMap<>(s.running());
     running.put(start.instance(), new Instance(start, ScpLeader.of(start.bundle())));
     return s.with(s.openSlot().started(start), running);
+  }
+
+  private static InSlot preCommit(InSlot s, PreCommit record) {
+    var running = new TreeMap<>(s.running());
+    running.remove(record.instance());
+    return s.with(s.openSlot().with(s.ledger().preCommitted(record)), running);
   }
 
   private static InSlot decide(InSlot s, Decided decided) {

@@ -8,7 +8,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Step;
@@ -16,10 +20,14 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.PreCommitResponse;
+import network.superblock.protocol.message.PreCommitResponse.Ack;
+import network.superblock.protocol.message.PreCommitResponse.PreAbort;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.PreCommit;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
 import network.superblock.protocol.message.SlotRecord.StartSc;
@@ -34,6 +42,7 @@ import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.slot.domain.SlotEvent.CutoverNear;
 import network.superblock.slot.domain.SlotEvent.CutoverReached;
 import network.superblock.slot.domain.SlotEvent.OffersReplayed;
@@ -76,7 +85,8 @@ final class SlotProtocol {
       // P0: a new leader aborts all undecided bundles.
       case When(InSlot s, TookLead _) -> abortRunning(s, new AbortReason.LeaderChanged());
       // P1, P10, P11: open the next slot, applying any rollback or returning void xTs.
-      case When(StartingSlot s, SlotDue e) when e.slot().isAfter(s.ledger().sealed()) -> open(s, e);
+      case When(StartingSlot s, SlotDue e) when e.slot().isAfter(s.ledger().sealed()) ->
+          repeatPreCommits(open(s, e));
       // P2: update the offered bundles and start the eligible ones.
       case When(InSlot s, Received(XtOffer e)) -> offer(s, List.of(e), now);
       case When(InSlot s, Received(XtCancellation e)) -> offer(s, List.of(e), now);
@@ -91,6 +101,18 @@ final class SlotProtocol {
           count(s, s.runningOn(e.chain()).orElseThrow(), voting -> voting.rejected(e), now);
       // P4: acknowledge that a sequencer has withdrawn its vote.
       case When(InSlot s, Received(VoteWithdrawn e)) when isNew(s, e) -> release(s, e);
+      // T2: decide on a sequencer's ack or pre-abort.
+      case When(SlotState s, Received(Ack e)) when awaits(s, e) ->
+          startOrSeal(write(Step.to(s), undecided(s, e).asDecided()), now);
+      case When(SlotState s, Received(PreAbort e))
+          when awaits(s, e)
+              && hasPromise(e, undecided(s, e).chains(), undecided(s, e).bundleHash()) ->
+          startOrSeal(
+              write(Step.to(s), new Decided(e.instance(), undecided(s, e).xts(), abortFor(e))),
+              now);
+      case When(InSlot s, Received(PreAbort e)) when isOfRunning(s, e) ->
+          startOrSeal(decide(Step.to(s), e.instance(), abortFor(e)), now);
+
       // P5: abort a bundle whose voting has timed out.
       case When(InSlot s, VotingTimedOut(var instance)) when s.running().containsKey(instance) ->
           startOrSeal(timeOut(s, instance, now), now);
@@ -136,6 +158,28 @@ final class SlotProtocol {
     };
   }
 
+  /** Asks the sequencers again for their responses, and stops replicas that would not wait. */
+  private Step<SlotState, SlotRecord> repeatPreCommits(Step<SlotState, SlotRecord> opened) {
+    var step = opened;
+    for (var undecided : opened.state().ledger().undecided().values()) {
+      var record = new PreCommit(undecided);
+      step = write(step, ruled(record).orElse(record));
+    }
+    return step;
+  }
+
+  /** T9: returns the operator's decision on this instance, if there is one. */
+  private Optional<SlotRecord> ruled(PreCommit record) {
+    var abort = Decision.abort(new AbortReason.LeaderChanged());
+    return rules
+        .ruling()
+        .filter(it -> it.instance().equals(record.instance()))
+        .map(it ->
+            it.commits()
+                ? record.asDecided()
+                : new Decided(record.instance(), record.xts(), abort));
+  }
+
   private static Slot openSlotOf(SlotState s) {
     return s instanceof InSlot open ? open.openSlot().slot() : s.ledger().sealed().next();
   }
@@ -179,11 +223,17 @@ final class SlotProtocol {
         }
         var instance = s.openSlot().nextInstance();
         startedAt.put(instance, now);
-        yield startOrSeal(write(step, new StartSc(instance, bundle.get())), now);
+        yield startOrSeal(write(step, StartSc.of(instance, bundle.get())), now);
       }
-      case Sealing s when s.running().isEmpty() -> step.then(_ -> seal(s));
+      case Sealing s when s.running().isEmpty() && !awaitsAck(s) -> step.then(_ -> seal(s));
       case Sealing _, StartingSlot _ -> step;
     };
+  }
+
+  /** Returns whether an instance of the open slot is pre-committed, so that its ack is near. */
+  private static boolean awaitsAck(InSlot s) {
+    return s.ledger().undecided().keySet().stream()
+        .anyMatch(it -> it.slot().equals(s.openSlot().slot()));
   }
 
   /** Applies a vote or verdict to a bundle instance, and decides the instance if possible. */
@@ -193,8 +243,49 @@ final class SlotProtocol {
     return next.instance(id)
         .voting()
         .decision(ageOf(id, now))
-        .map(decision -> startOrSeal(decide(Step.to(next), id, decision), now))
+        .map(decision -> startOrSeal(decideOrPreCommit(next, id, decision), now))
         .orElseGet(() -> Step.to(next));
+  }
+
+  /** T1: writes a pre-commit in place of a commit that a partner's word could contradict. */
+  private Step<SlotState, SlotRecord> decideOrPreCommit(
+      InSlot s, InstanceId id, Decision decision) {
+    var voting = s.instance(id).voting();
+    if (decision instanceof Decision.Commit commit && voting.needsPreCommit()) {
+      startedAt.remove(id);
+      return write(Step.to(s), new PreCommit(id, voting.xts(), commit));
+    }
+    return decide(Step.to(s), id, decision);
+  }
+
+  private static boolean awaits(SlotState s, PreCommitResponse e) {
+    var record = s.ledger().undecided().get(e.instance());
+    return record != null && record.chains().contains(e.from());
+  }
+
+  private static PreCommit undecided(SlotState s, PreCommitResponse e) {
+    return new PreCommit(requireNonNull(s.ledger().undecided().get(e.instance())));
+  }
+
+  private static boolean isOfRunning(InSlot s, PreAbort e) {
+    return s.running().containsKey(e.instance())
+        && s.instance(e.instance()).start().bundle().concerns(e.from());
+  }
+
+  /** Returns whether the other participant has promised not to act on this bundle's pre-commit. */
+  private static boolean hasPromise(PreAbort e, Set<ChainId> chains, Hash32 bundle) {
+    var promise = e.promise();
+    return promise.includesPromise()
+        && promise.bundle().equals(bundle)
+        && chains.contains(promise.from())
+        && !promise.from().equals(e.from());
+  }
+
+  private static Decision abortFor(PreAbort e) {
+    var refusal =
+        new VoteRefusal(
+            VoteRefusal.Cause.RECOVERING, "the publisher did not respond in time for a block");
+    return Decision.abort(new AbortReason.VotedDown(e.from(), refusal));
   }
 
   private static boolean isNew(InSlot s, VoteWithdrawn e) {
@@ -231,7 +322,7 @@ final class SlotProtocol {
     return write(step, new Decided(id, instance.voting().xts(), decision));
   }
 
-  /** Seals the slot against further xTs. All of its bundles must already be decided. */
+  /** Seals the slot against further xTs. Its bundles must be decided or pre-committed. */
   private Step<SlotState, SlotRecord> seal(InSlot s) {
     var slot = s.openSlot().slot();
     // P9: stop waiting for the previous slot's missing blocks, and decide what it settles.

@@ -18,6 +18,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -97,7 +98,12 @@ final class RollupMetrics implements SlotObserver {
       case Opens opens -> opened(opens.opening(), entry.timestamp());
       case SlotClosed closed when caughtUp ->
           closed.leftOut().forEach(chain -> countLeftOut(chain, 1));
-      case SlotClosed _, LeaderClaim _, VoteReleased _, XtsOverdue _, RequestSeal _ -> {}
+      case SlotClosed _,
+          LeaderClaim _,
+          SlotRecord.PreCommit _,
+          VoteReleased _,
+          XtsOverdue _,
+          RequestSeal _ -> {}
     }
   }
 

@@ -84,14 +84,20 @@ public final class SlotHealth implements SlotObserver {
       }
       details.put(
           chain.toString(),
-          "block %s in slot %s, %d s old when this slot opened%s"
+          "block %s in slot %s, %d s old when this slot opened%s%s"
               .formatted(
                   rollup.head().number(),
                   slot,
                   Math.max(0, Duration.between(rollup.head().timestamp(), openedAt).toSeconds()),
                   rollup.outstanding().isEmpty()
                       ? ""
-                      : ", " + rollup.outstanding().size() + " bundles outstanding"));
+                      : ", " + rollup.outstanding().size() + " bundles outstanding",
+                  opening
+                      .get()
+                      .ledger()
+                      .undecidedOn(chain)
+                      .map(it -> ", instance %s is undecided".formatted(it.instance()))
+                      .orElse("")));
     }
     if (unresponsive.isEmpty()) {
       return Health.up().withDetails(details).build();

@@ -80,7 +80,7 @@ final class SlotMetrics implements SlotObserver {
     if (read.record() instanceof Opens opens) {
       slot.set(opens.slot().value());
       superblock.set(opens.opening().ledger().number().value());
-      started.clear();
+      started.keySet().retainAll(opens.opening().ledger().undecided().keySet());
     }
     if (read.record() instanceof StartSc start) {
       started.put(start.instance(), read.timestamp());
@@ -96,7 +96,12 @@ final class SlotMetrics implements SlotObserver {
       case RequestSeal seal ->
           timer("superblock.slot.cutover.lag").record(since(schedule.cutoverOf(seal.slot()), read));
       case SlotClosed closed -> closed(closed, read);
-      case LeaderClaim _, Opens _, StartSc _, VoteReleased _, XtsOverdue _ -> {}
+      case LeaderClaim _,
+          Opens _,
+          StartSc _,
+          SlotRecord.PreCommit _,
+          VoteReleased _,
+          XtsOverdue _ -> {}
     }
   }
 

@@ -159,6 +159,9 @@ public final class RecentSlotReports implements SlotObserver {
                 s.state = "CLOSED";
                 s.closing = Optional.of(closing(closed, at));
               });
+      case SlotRecord.PreCommit _ -> {
+        return false;
+      }
       case VoteReleased _, XtsOverdue _ -> {}
     }
     var slot = ((SlotRecord.InSlot) entry.record()).slot();

@@ -8,6 +8,7 @@ import network.superblock.api.slot.SlotStreamEvent;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -44,6 +45,7 @@ final class SlotStreamEvents {
               "chains " + start.bundle().chains());
       case VoteReleased released ->
           event(slot, state, at, List.of(), "chain " + released.chain() + " may vote again");
+      case SlotRecord.PreCommit record -> event(slot, state, at, record.xts(), "awaits an ack");
       case Decided decided ->
           new SlotStreamEvent(
               slot,

@@ -84,7 +84,8 @@ public final class ManualPublisher {
             /* sealGrace= */ Duration.ofMillis(250),
             /* maxUnsettled= */ 20_000,
             /* settleAfter= */ Duration.ofMinutes(10),
-            /* maxMissedSeals= */ 25);
+            /* maxMissedSeals= */ 25,
+            /* ruling= */ Optional.empty());
     var anchors = new TreeMap<ChainId, BlockRef>();
     for (var chain : rollups) {
       anchors.put(chain, anchorOf(chain));

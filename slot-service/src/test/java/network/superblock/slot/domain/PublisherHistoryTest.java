@@ -125,7 +125,7 @@ class PublisherHistoryTest {
       for (; read < world.log.size(); read++) {
         switch (world.log.get(read)) {
           case Opens opens -> earliest = Optional.of(Fixtures.instance(opens.slot(), 0));
-          case StartSc(var started, _) ->
+          case StartSc(var started, _, _) ->
               earliest = Optional.of(new InstanceId(started.slot(), started.sequence().next()));
           case Decided(_, var ids, Decision.Abort(var reason, _))
               when ids.size() == 1 && reason.mayRunAgain() ->

@@ -1,6 +1,7 @@
 package network.superblock.slot.domain;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
@@ -21,7 +22,8 @@ public final class SlotFixtures {
         /* sealGrace= */ Duration.ofMillis(250),
         maxUnsettled,
         /* settleAfter= */ Duration.ofMinutes(10),
-        /* maxMissedSeals= */ 25);
+        /* maxMissedSeals= */ 25,
+        /* ruling= */ Optional.empty());
   }
 
   public static ActiveRollups rollups(ChainId... chains) {

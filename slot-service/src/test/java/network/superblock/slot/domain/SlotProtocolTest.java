@@ -447,8 +447,8 @@ class SlotProtocolTest {
 
   @Test
   void p3AVoteForAnotherPlanIsTheFaultOfItsSequencer() {
-    var planned = new StartSc(FIRST, Fixtures.planned(AB, "ping", "pong"));
-    var reordered = new StartSc(FIRST, Fixtures.planned(AB, "pong", "ping"));
+    var planned = StartSc.of(FIRST, Fixtures.planned(AB, "ping", "pong"));
+    var reordered = StartSc.of(FIRST, Fixtures.planned(AB, "pong", "ping"));
 
     opened()
         .whenOffered(planned.bundle())

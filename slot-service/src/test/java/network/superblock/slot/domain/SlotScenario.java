@@ -127,6 +127,7 @@ public final class SlotScenario {
             ledger.hash(),
             ledger.sealed(),
             ledger.closed(),
+            ledger.undecided(),
             ledger.unsettled().entrySet().stream()
                 .map(each -> Map.entry(each.getKey(), each.getValue().ids()))
                 .toList(),

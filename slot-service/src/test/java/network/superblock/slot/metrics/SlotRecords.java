@@ -87,6 +87,7 @@ final class SlotRecords {
                 unsettled(),
                 RollBacks.NONE,
                 pairs,
+                new TreeMap<>(),
                 new TreeMap<>())));
   }
 

@@ -19,7 +19,7 @@ class OpStackIT {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "op-doubt, OpRollup, Hold EndOfHold EndOfDoubt Recover Bypass GiveUp",
+    "op-hold, OpRollup, Hold Recover Bypass GiveUp",
     "op-rewind, OpRollup, Rewind DeriveAgain GiveUp EndOfRestore",
     "op-finality, OpRollup, Rewind DeriveAgain Recover Finalize ReadFinalized",
     "op-restarts, OpRestarts, Claim Vote ReadResponse Close MakeBlock DropBlock MoveLead Restart Replace",
@@ -35,8 +35,7 @@ class OpStackIT {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "the block is not held, op-doubt, HoldingBreaksNothing",
-    "dependent transactions do not wait, op-doubt, NoNeedlessBreak",
+    "the block is not held, op-hold, HoldingBreaksNothing",
     "a decision for an earlier parent is ignored, op-rewind, NothingForgotten",
     "finality goes by block number, op-finality, FinalStays",
     "a broken xT suspends no pair, suspended-pairs, RootsAgree",
@@ -63,7 +62,7 @@ class OpStackIT {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "a block must hold what was committed on its parent, op-doubt, MaxXts = 1, FollowsOpNode",
+    "a block must hold what was committed on its parent, op-hold, MaxXts = 1, FollowsOpNode",
     "a block with a broken xT is rejected, op-rewind, MaxXts = 1, FollowsOpNode",
     "xTs are restored in any order, op-rewind, MaxExpiries = 0, EachXtOnce",
     "the mempool is let in while legs are lost, op-rewind, MaxExpiries = 0, NoNeedlessBreak",

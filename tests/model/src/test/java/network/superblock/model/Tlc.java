@@ -15,6 +15,9 @@ import java.util.regex.Pattern;
  */
 final class Tlc {
 
+  /** Stands for a violated temporal property, because TLC does not name it. */
+  static final String TEMPORAL = "a temporal property";
+
   private static final Path MODEL = Path.of("src/main/resources/tla").toAbsolutePath();
   private static final String SOUND = "Fault = \"none\"";
   private static final Pattern VIOLATED =
@@ -44,7 +47,9 @@ final class Tlc {
     /** The property that does not hold. */
     Optional<String> violated() {
       var match = VIOLATED.matcher(output);
-      return match.find() ? Optional.of(match.group(1)) : Optional.empty();
+      return match.find()
+          ? Optional.of(match.group(1))
+          : Optional.of(TEMPORAL).filter(_ -> output.contains("Temporal properties were violated"));
     }
 
     long distinctStates() {
@@ -74,6 +79,14 @@ final class Tlc {
 
   /** The shortest history that a planted fault breaks, within a configuration's other bounds. */
   Result check(String configuration, String fault, String... bounds) {
+    // It ends long before the JVM's second compiler would pay off.
+    return run(
+        changed(configuration, fault, bounds),
+        List.of("-XX:TieredStopAtLevel=1"),
+        List.of("-workers", "1"));
+  }
+
+  private static String changed(String configuration, String fault, String... bounds) {
     var text = text(MODEL.resolve(configuration + ".cfg"));
     if (!text.contains(SOUND)) {
       throw new IllegalStateException("no fault to plant");
@@ -81,10 +94,16 @@ final class Tlc {
     text = text.replace(SOUND, "Fault = \"" + fault + "\"");
     for (var bound : bounds) {
       var name = bound.substring(0, bound.indexOf(' '));
-      text = text.replaceFirst(name + " = \\d+", bound);
+      text = text.replaceFirst("(?m)" + name + " = .*$", bound);
     }
-    // It ends long before the JVM's second compiler would pay off.
-    return run(text, List.of("-XX:TieredStopAtLevel=1"), List.of("-workers", "1"));
+    return text;
+  }
+
+  /** Checks one property alone, which may be temporal, with a planted fault or with "none". */
+  Result checkOnly(String property, String configuration, String fault, String... bounds) {
+    var all = changed(configuration, fault, bounds);
+    var text = all.substring(0, all.indexOf("INVARIANT")) + property + "\n";
+    return run(text, List.of(), List.of("-workers", "1"));
   }
 
   private Result run(String configuration, List<String> ofJvm, List<String> ofTlc) {

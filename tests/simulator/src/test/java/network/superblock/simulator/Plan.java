@@ -102,11 +102,6 @@ public record Plan(
         weather);
   }
 
-  /** Returns whether the OP rollups' operators have set a max-block-delay. */
-  public boolean limitsBlockDelay() {
-    return !isQuiet() && seed % 5 == 0;
-  }
-
   /** Returns whether only a test makes things happen. */
   public boolean isQuiet() {
     return xts == 0 && accidents == 0;

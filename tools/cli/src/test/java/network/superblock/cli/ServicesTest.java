@@ -423,7 +423,7 @@ class ServicesTest {
         new ModeReport.Observed(
             7, 1, 0, new ModeReport.Times("trial", 8, 1, 1, 1), List.of(difference));
     return StubResponses.json(
-        new ModeReport(mode, noon, next, "3s", 2, 48, List.of(times), Optional.of(observed)));
+        new ModeReport(mode, noon, next, 2, 48, List.of(times), Optional.of(observed)));
   }
 
   private static String admission(boolean paused) {

@@ -29,7 +29,7 @@ public final class TcpProxy implements AutoCloseable {
   /** TCP's initial retransmission timeout, which doubles with each further loss. */
   private static final Duration FIRST_RETRANSMISSION = Duration.ofMillis(200);
 
-  private record Hold(Predicate<byte[]> stalls, CompletableFuture<Void> released) {}
+  private record Hold(String client, Predicate<byte[]> stalls, CompletableFuture<Void> released) {}
 
   private final ServerSocket listener;
   private final Duration delay;
@@ -117,8 +117,13 @@ public final class TcpProxy implements AutoCloseable {
    * starts at the first response that matches {@code stalls}.
    */
   public void holding(Predicate<byte[]> stalls, Runnable meanwhile) {
+    holding("", stalls, meanwhile);
+  }
+
+  /** Delays responses only on the connections whose first request contains {@code client}. */
+  public void holding(String client, Predicate<byte[]> stalls, Runnable meanwhile) {
     var released = new CompletableFuture<Void>();
-    hold = Optional.of(new Hold(stalls, released));
+    hold = Optional.of(new Hold(client, stalls, released));
     try {
       meanwhile.run();
     } finally {
@@ -144,8 +149,17 @@ public final class TcpProxy implements AutoCloseable {
         var server = servers.get((connectionIndex + i) % servers.size());
         var upstream = new Socket(InetAddress.getLoopbackAddress(), server.number());
         sockets.addAll(List.of(client, upstream));
-        Thread.ofVirtual().start(() -> forward(client, upstream, false));
-        Thread.ofVirtual().start(() -> forward(upstream, client, true));
+        var greeting = new CompletableFuture<String>();
+        Predicate<byte[]> noteGreeting =
+            request -> {
+              if (!greeting.isDone()) {
+                greeting.complete(new String(request, ISO_8859_1));
+              }
+              return true;
+            };
+        Thread.ofVirtual().start(() -> forward(client, upstream, noteGreeting));
+        Thread.ofVirtual()
+            .start(() -> forward(upstream, client, it -> letsPass(greeting.getNow(""), it)));
         return;
       } catch (SocketException _) {
         // This upstream server is down; try the next one.
@@ -154,7 +168,7 @@ public final class TcpProxy implements AutoCloseable {
     client.close();
   }
 
-  private void forward(Socket from, Socket to, boolean isResponse) {
+  private void forward(Socket from, Socket to, Predicate<byte[]> passes) {
     try (var writer = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory())) {
       to.setTcpNoDelay(true);
       var in = from.getInputStream();
@@ -163,7 +177,7 @@ public final class TcpProxy implements AutoCloseable {
       for (var length = in.read(buffer); length >= 0; length = in.read(buffer)) {
         awaitEndOfPartition();
         var chunk = Arrays.copyOf(buffer, length);
-        if (isResponse && !letsPass(chunk)) {
+        if (!passes.test(chunk)) {
           break;
         }
         if (!blackholed.contains(from)) {
@@ -185,8 +199,9 @@ public final class TcpProxy implements AutoCloseable {
     }
   }
 
-  private boolean letsPass(byte[] response) {
-    hold.filter(it -> it.stalls().test(response)).ifPresent(it -> it.released().join());
+  private boolean letsPass(String greeting, byte[] response) {
+    hold.filter(it -> greeting.contains(it.client()) && it.stalls().test(response))
+        .ifPresent(it -> it.released().join());
     if (lost.filter(words -> new String(response, ISO_8859_1).contains(words)).isEmpty()) {
       return true;
     }

@@ -1,7 +1,6 @@
 package network.superblock.xtqueue.l1;
 
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.InstantSource;
 import java.util.Optional;
 import network.superblock.clients.l1.RegistryReader;
@@ -48,19 +47,6 @@ final class RegisteredRollups implements RollupDirectory, RollupMailboxes, Seque
 
   @Override
   public Optional<URI> endpointOf(ChainId chain) {
-    return registry.finalized().rollup(chain).flatMap(rollup -> httpAddress(rollup.endpoint()));
-  }
-
-  /**
-   * Parses a sequencer's URL from the L1 registry, which accepts any text; empty unless HTTP(S).
-   */
-  static Optional<URI> httpAddress(String endpoint) {
-    try {
-      var address = new URI(endpoint);
-      var isHttp = "http".equals(address.getScheme()) || "https".equals(address.getScheme());
-      return isHttp && address.getHost() != null ? Optional.of(address) : Optional.empty();
-    } catch (URISyntaxException _) {
-      return Optional.empty();
-    }
+    return registry.finalized().rollup(chain).flatMap(RegisteredRollup::httpEndpoint);
   }
 }

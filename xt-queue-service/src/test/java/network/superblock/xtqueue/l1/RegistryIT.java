@@ -162,13 +162,6 @@ class RegistryIT {
   }
 
   @Test
-  void whateverElseIsRegisteredIsNoAddress() {
-    for (var text : List.of("", "not an address", "http:", "http:///rpc", "file:///etc/passwd")) {
-      assertThat(RegisteredRollups.httpAddress(text)).as(text).isEmpty();
-    }
-  }
-
-  @Test
   void isAskedOnlyWhereAnL1IsConfigured() {
     try (var without = context(Map.of());
         var with = context(Map.of("superblock.l1.url", l1.url().toString()))) {

@@ -12,8 +12,6 @@ import java.util.Optional;
  *     as a dry run, and {@code "on"} takes part in xTs
  * @param since when the mode or the process began, whichever is later
  * @param switchingTo the mode that the operator has asked for; only while the switch waits
- * @param maxBlockDelay how long a block may wait for an xT's decision: a duration such as {@code
- *     3s}, or {@code unlimited}
  * @param blockTime the time between the rollup's blocks, in seconds
  * @param minL1Depth how much older than a block its L1 origin must be for the rollup to take xTs,
  *     in seconds
@@ -26,7 +24,6 @@ public record ModeReport(
     Mode mode,
     Instant since,
     Optional<Mode> switchingTo,
-    String maxBlockDelay,
     long blockTime,
     long minL1Depth,
     List<Times> addedTime,

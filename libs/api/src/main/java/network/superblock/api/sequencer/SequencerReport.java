@@ -18,9 +18,6 @@ import network.superblock.protocol.block.WaitingTransaction;
  * @param head the execution client's head; absent before the client has responded
  * @param headAt the head's timestamp; present with {@code head}
  * @param blockTime the time between the rollup's blocks, in seconds
- * @param maxBlockDelayMs how long an OP Stack rollup waits for a decision, in milliseconds; absent
- *     unless its operator has set a limit. With a limit, an outage can make the rollup miss its leg
- *     of a committed xT
  * @param outOfSync why no xT can run now; absent when one can
  * @param outstandingXts committed xTs that no accepted block of the rollup holds yet
  * @param blocksWithheld how many blocks of its chain it has not sent to the block store yet
@@ -38,7 +35,6 @@ public record SequencerReport(
     Optional<BlockRef> head,
     Optional<Instant> headAt,
     long blockTime,
-    Optional<Long> maxBlockDelayMs,
     Optional<String> outOfSync,
     List<XtId> outstandingXts,
     long blocksWithheld,

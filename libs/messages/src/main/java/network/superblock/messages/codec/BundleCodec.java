@@ -13,6 +13,7 @@ import static network.superblock.messages.codec.Scalars.xtId;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -72,6 +73,7 @@ final class BundleCodec {
             .setXtId(write(ids.getFirst()))
             .setAbortIfLate(bundle.abortsIfLate())
             .addAllMoreXtRequests(Scalars.allButFirst(xts));
+    start.signature().ifPresent(it -> out.setSignature(write(it)));
     for (var index = 0; index < ids.size(); index++) {
       for (var message : bundle.messages().get(index)) {
         out.addCircMessages(toWire(ids.get(index), message));
@@ -117,7 +119,8 @@ final class BundleCodec {
     }
     return new StartSc(
         instance(in.getSlot(), in.getXtSequenceNumber()),
-        new Bundle(xts, byXt(in.getCircMessagesList(), ids), bases, logs, in.getAbortIfLate()));
+        new Bundle(xts, byXt(in.getCircMessagesList(), ids), bases, logs, in.getAbortIfLate()),
+        Optional.of(InstanceCodec.signature(in.getSignature())).filter(_ -> in.hasSignature()));
   }
 
   /** Groups a bundle's planned mailbox messages by xT. */

@@ -45,7 +45,8 @@ final class InstanceCodec {
             .setXtId(XtCodec.toWire(vote.xt()))
             .setSlot(vote.instance().slot().value())
             .setXtSequenceNumber(vote.instance().sequence().value())
-            .setVoteNumber(vote.number().value());
+            .setVoteNumber(vote.number().value())
+            .setTermination(TerminationCodec.toWire(vote.termination()));
     vote.lifetime().ifPresent(time -> out.setLifetimeMs(Math.toIntExact(time.toMillis())));
     return switch (vote.ballot()) {
       case Ballot.Commit(
@@ -78,7 +79,8 @@ final class InstanceCodec {
         chainId(in.getSenderChainId(), "sender_chain_id"),
         voteNumber(in.getVoteNumber()),
         ballot(in),
-        Optional.of(Duration.ofMillis(in.getLifetimeMs())).filter(Duration::isPositive));
+        Optional.of(Duration.ofMillis(in.getLifetimeMs())).filter(Duration::isPositive),
+        TerminationCodec.fromWire(in.getTermination()));
   }
 
   private static Ballot ballot(RollupV1.Vote in) {

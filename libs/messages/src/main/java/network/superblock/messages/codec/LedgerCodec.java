@@ -26,6 +26,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.message.settlement.CommittedBundle;
@@ -68,6 +69,10 @@ final class LedgerCodec {
     ledger
         .commits()
         .forEach((instance, proof) -> out.addCommits(CommitProofCodec.toWire(instance, proof)));
+    ledger
+        .undecided()
+        .values()
+        .forEach(it -> out.addUndecided(TerminationCodec.toWire(new SlotRecord.PreCommit(it))));
     var outstanding = outstandingOf(ledger);
     ledger
         .unsettled()
@@ -135,7 +140,13 @@ final class LedgerCodec {
             Scalars.chainIds(in.getRevertedChainIdsList(), "reverted_chain_ids"),
             in.getReturnedBundles()),
         RewindCodec.suspended(in.getSuspendedList()),
-        CommitProofCodec.fromWire(in.getCommitsList()));
+        CommitProofCodec.fromWire(in.getCommitsList()),
+        Scalars.map(
+            in.getUndecidedList().stream().map(TerminationCodec::fromWire).toList(),
+            MAX_CHAINS,
+            "undecided",
+            SlotRecord.PreCommit::instance,
+            SlotRecord.PreCommit::asUndecided));
   }
 
   private static RollupV1.RollupLedger toWire(ChainId chain, RollupLedger rollup) {

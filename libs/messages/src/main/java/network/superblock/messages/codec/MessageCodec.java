@@ -13,11 +13,13 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PreCommitResponse;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
@@ -113,6 +115,8 @@ public final class MessageCodec {
       case Decided m -> out.setDecided(InstanceCodec.toWire(m));
       case StartSlot m -> out.setStartSlot(SlotCodec.toWire(m));
       case RequestSeal m -> out.setRequestSeal(SlotCodec.toWire(m));
+      case SlotRecord.PreCommit m -> out.setRequestSeal(SlotCodec.toWire(m));
+      case PreCommitResponse m -> out.setPreCommitResponse(TerminationCodec.toWire(m));
       case RollBackAndStartSlot m -> out.setRollBackAndStartSlot(SlotCodec.toWire(m));
       case L2Block m -> out.setL2Block(BlockCodec.toWire(m));
       case CandidateBlock m -> out.setL2Block(BlockCodec.toWire(m));
@@ -162,6 +166,7 @@ public final class MessageCodec {
       case XTS_OVERDUE -> InstanceCodec.fromWire(in.getXtsOverdue());
       case REWIND_REPORT -> RewindCodec.fromWire(in.getRewindReport());
       case FINALITY_REPORT -> RewindCodec.fromWire(in.getFinalityReport());
+      case PRE_COMMIT_RESPONSE -> TerminationCodec.fromWire(in.getPreCommitResponse());
       case PAYLOAD_NOT_SET -> throw new IllegalArgumentException("payload is of no known kind");
     };
   }

@@ -18,6 +18,7 @@ import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.SequencerClaim;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
@@ -167,7 +168,18 @@ final class SlotCodec {
         .build();
   }
 
-  static RequestSeal fromWire(RollupV1.RequestSeal in) {
+  /**
+   * Encodes a pre-commit as a seal of slot 0. A slot-service that does not know pre-commits stops
+   * at such a record instead of aborting its instance, and every other consumer ignores it.
+   */
+  static RollupV1.RequestSeal toWire(SlotRecord.PreCommit record) {
+    return RollupV1.RequestSeal.newBuilder().setPreCommit(TerminationCodec.toWire(record)).build();
+  }
+
+  static SlotRecord fromWire(RollupV1.RequestSeal in) {
+    if (in.hasPreCommit()) {
+      return TerminationCodec.fromWire(in.getPreCommit());
+    }
     return new RequestSeal(
         slot(in.getSlot()), Scalars.xtIds(in.getIncludedXtsList(), "included_xts"));
   }

@@ -7,6 +7,8 @@ import static network.superblock.messages.envelope.EnvelopeHeader.SIGNATURE;
 import static network.superblock.messages.envelope.EnvelopeHeader.TERM;
 
 import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.messages.MessageType;
 import network.superblock.messages.RecordKey;
@@ -17,6 +19,7 @@ import network.superblock.messages.envelope.SignedRecord.Header;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.vote.Ballot;
 
@@ -48,8 +51,8 @@ public final class EnvelopeSigner {
   }
 
   /**
-   * Encodes and signs a message as a Kafka record. Also signs an unsigned commit vote with the same
-   * key.
+   * Encodes and signs a message as a Kafka record. Also signs the statement of an unsigned commit
+   * vote, start or pre-commit with the same key.
    *
    * @param term the writer's leadership term, or 0 if it has none
    * @throws IllegalArgumentException if this sender may not write the message to the topic, or the
@@ -63,7 +66,7 @@ public final class EnvelopeSigner {
           throw new IllegalArgumentException(refusal.detail());
         });
     var signingKey = signer.current();
-    var value = MessageCodec.encode(sender, withSignedBallot(message, signingKey));
+    var value = MessageCodec.encode(sender, withSignedStatement(message, signingKey));
     var key = RecordKey.of(message);
     var digest = new SignedContent(network, topic, key, type, sender, term, value).digest();
 
@@ -82,11 +85,17 @@ public final class EnvelopeSigner {
     return signed;
   }
 
-  private ProtocolMessage withSignedBallot(ProtocolMessage message, Signer key) {
-    return message instanceof Vote vote
-            && vote.ballot() instanceof Ballot.Commit ballot
-            && ballot.signature().isEmpty()
-        ? vote.with(votes.sign(vote, ballot, key))
-        : message;
+  private ProtocolMessage withSignedStatement(ProtocolMessage message, Signer key) {
+    return switch (message) {
+      case Vote vote
+          when vote.ballot() instanceof Ballot.Commit ballot && ballot.signature().isEmpty() ->
+          vote.with(votes.sign(vote, ballot, key));
+      case SlotRecord.StartSc start when start.signature().filter(Bytes::isEmpty).isPresent() ->
+          new SlotRecord.StartSc(
+              start.instance(), start.bundle(), Optional.of(votes.sign(start.statement(), key)));
+      case SlotRecord.PreCommit record when record.signature().isEmpty() ->
+          record.signed(votes.sign(record.statement(), key));
+      default -> message;
+    };
   }
 }

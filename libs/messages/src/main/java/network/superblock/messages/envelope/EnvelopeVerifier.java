@@ -14,7 +14,9 @@ import network.superblock.messages.envelope.Verification.Refused;
 import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PreCommitResponse;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.termination.PartnerStatement;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.superblock.HeadDomain;
 
@@ -131,11 +133,22 @@ public final class EnvelopeVerifier {
     if (message instanceof Vote vote && !hasSignedBallot(vote, envelope.keyId())) {
       return new Refused(Fault.BAD_SIGNATURE, "the ballot is not signed by " + envelope.keyId());
     }
+    if (message instanceof PreCommitResponse.PreAbort(_, var promise) && !isSigned(promise)) {
+      return new Refused(
+          Fault.BAD_SIGNATURE, "chain " + promise.from() + " has signed no such promise");
+    }
     if (message instanceof L2Block block && !hasSignedHead(envelope.sender(), block)) {
       var detail = "%s has not signed the head %s".formatted(envelope.sender(), block.ref());
       return new Refused(Fault.BAD_HEAD_SIGNATURE, detail);
     }
     return new Verified(message, envelope.sender(), envelope.term());
+  }
+
+  private boolean isSigned(PartnerStatement word) {
+    return new VoteSignatures(network)
+        .signerOf(word.statement(), word.signature())
+        .filter(keys.keysOf(new Sender.Sequencer(word.from()))::contains)
+        .isPresent();
   }
 
   private boolean hasSignedBallot(Vote vote, Address key) {

@@ -13,6 +13,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PreCommitResponse;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
@@ -82,6 +83,7 @@ final class SenderAuthorization {
     return switch (message) {
       case Vote m -> Optional.of(m.from());
       case VoteWithdrawn m -> Optional.of(m.from());
+      case PreCommitResponse m -> Optional.of(m.from());
       case L2Block m -> Optional.of(m.chain());
       case CandidateBlock m -> Optional.of(m.block().chain());
       case RewindReport m -> Optional.of(m.chain());

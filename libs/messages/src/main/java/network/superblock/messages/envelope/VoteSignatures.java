@@ -11,6 +11,7 @@ import network.superblock.ethereum.signature.Signature;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.termination.Statements;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.SignedVote;
 
@@ -30,8 +31,12 @@ public final class VoteSignatures {
 
   /** Signs a commit vote. With a remote signer, this blocks and throws if there is no response. */
   public Ballot.Commit sign(Vote vote, Ballot.Commit ballot, Signer signer) {
-    var statement = vote.statementWith(ballot);
-    return ballot.signed(signer.signHashOf(prefix.concat(statement.bytes())).bytes());
+    return ballot.signed(sign(vote.statementWith(ballot), signer));
+  }
+
+  /** Signs the hash of a vote, or one of the {@link Statements} that a partner may quote. */
+  public Bytes sign(Hash32 statement, Signer signer) {
+    return signer.signHashOf(prefix.concat(statement.bytes())).bytes();
   }
 
   /**

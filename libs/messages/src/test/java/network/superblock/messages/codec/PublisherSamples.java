@@ -25,8 +25,10 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.PreCommitResponse;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
@@ -35,6 +37,7 @@ import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.block.LegResult;
 import network.superblock.protocol.message.block.PairChanges;
+import network.superblock.protocol.message.termination.PartnerStatement;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 
@@ -57,6 +60,16 @@ final class PublisherSamples {
     all.put(
         "decided-commit",
         new Decided(Samples.INSTANCE, List.of(XT.id()), new Decision.Commit(votes)));
+    var signature = Bytes.of(new byte[64]);
+    all.put(
+        "request_seal-pre_commit",
+        new SlotRecord.PreCommit(
+            Samples.INSTANCE, List.of(XT.id()), new Decision.Commit(votes), signature));
+    all.put("pre_commit_response-ack", new PreCommitResponse.Ack(Samples.INSTANCE, A));
+    var promise =
+        new PartnerStatement(
+            PartnerStatement.Kind.PROMISE, Samples.INSTANCE, hash(0x0b), B, signature);
+    all.put("pre_commit_response-pre_abort", new PreCommitResponse.PreAbort(A, promise));
     all.put("vote_released", new VoteReleased(Samples.INSTANCE, A, new VoteNumber(2)));
     all.put("xts_overdue", new XtsOverdue(Samples.INSTANCE, A, /* hasLeft= */ true));
     abortReasons()

@@ -98,7 +98,8 @@ final class RewindSamples {
             sorted(Map.of(later, broken)),
             new RollBacks(2, SLOT, chains(A), 7),
             sorted(Map.of(ChainPair.of(A, B), chains(B))),
-            sorted(Map.of(later, new CommitProof(sorted(Map.of(A, signedVote()))))));
+            sorted(Map.of(later, new CommitProof(sorted(Map.of(A, signedVote()))))),
+            new TreeMap<>());
     return new SlotOpening(
         SLOT.next(), 3, sorted(Map.of(A, HEAD.ref())), Samples.L1_BLOCK, InputOffsets.NONE, ledger);
   }

@@ -123,6 +123,7 @@ public final class Samples {
           sorted(Map.of(INSTANCE, COMMITTED)),
           new RollBacks(1, new Slot(0), chains(), 0),
           new TreeMap<>(),
+          new TreeMap<>(),
           new TreeMap<>());
 
   static final Ballot.Commit COMMIT =

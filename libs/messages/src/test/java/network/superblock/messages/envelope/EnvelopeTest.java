@@ -34,6 +34,7 @@ import network.superblock.messages.envelope.Verification.Verified;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PreCommitResponse;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.block.HeadSignature;
@@ -66,6 +67,10 @@ class EnvelopeTest {
         switch (sample) {
           case L2Block block -> HEADS.sign(block, Hash32.ZERO, KEY_A);
           case Vote cast -> signedBy(KEY_A, cast);
+          case PreCommitResponse.PreAbort(var from, var promise) ->
+              new PreCommitResponse.PreAbort(
+                  from,
+                  promise.signed(new VoteSignatures(NETWORK).sign(promise.statement(), KEY_B)));
           default -> sample;
         };
     var positions = 0;

@@ -4,7 +4,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A transaction that stays in the mempool because it could change the result of an xT in doubt.
+ * A transaction that stays in the mempool because it could change the result of an undecided xT.
  *
  * @param account an account that both the transaction and the xT access
  */

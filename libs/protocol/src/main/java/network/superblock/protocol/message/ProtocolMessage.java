@@ -7,6 +7,7 @@ public sealed interface ProtocolMessage
         CandidateBlock,
         FinalityReport,
         L2Block,
+        PreCommitResponse,
         PreconfirmationRecord,
         RewindReport,
         SequencerClaim,

@@ -2,10 +2,12 @@ package network.superblock.protocol.message;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
@@ -17,7 +19,10 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.UndecidedInstance;
 import network.superblock.protocol.message.slot.SlotOpening;
+import network.superblock.protocol.message.termination.Statements;
+import network.superblock.protocol.message.vote.CommitProof;
 import network.superblock.protocol.message.vote.Decision;
 
 /** A record of the slot topic, the slot service's Kafka log that orders the protocol. */
@@ -62,8 +67,79 @@ public sealed interface SlotRecord extends ProtocolMessage {
     }
   }
 
-  /** Starts the two-phase commit of a bundle. */
-  record StartSc(InstanceId instance, Bundle bundle) implements OfInstance {}
+  /**
+   * Starts the two-phase commit of a bundle.
+   *
+   * @param signature present if the bundle's two sequencers may finish the instance without the
+   *     leader. It signs the {@link #statement}, and has no bytes until the record is signed
+   */
+  record StartSc(InstanceId instance, Bundle bundle, Optional<Bytes> signature)
+      implements OfInstance {
+
+    /** Starts an instance that only the leader can finish. */
+    public StartSc(InstanceId instance, Bundle bundle) {
+      this(instance, bundle, Optional.empty());
+    }
+
+    /** Starts an instance as a leader does: with two rollups, their sequencers may finish it. */
+    public static StartSc of(InstanceId instance, Bundle bundle) {
+      return new StartSc(
+          instance, bundle, Optional.of(Bytes.EMPTY).filter(_ -> bundle.chains().size() == 2));
+    }
+
+    public Hash32 statement() {
+      return Statements.ofStart(instance, bundle.hash(), bundle.chains());
+    }
+  }
+
+  /**
+   * The leader has counted the votes for a commit, and will no longer abort the instance by itself.
+   * It decides on the first {@link PreCommitResponse}, in any slot. See docs/spec/termination.md.
+   *
+   * @param signature signs the {@link #statement}; empty until the record is signed
+   */
+  record PreCommit(InstanceId instance, List<XtId> xts, Decision.Commit commit, Bytes signature)
+      implements OfInstance {
+
+    public PreCommit {
+      xts = List.copyOf(xts);
+    }
+
+    /** Creates an unsigned pre-commit. */
+    public PreCommit(InstanceId instance, List<XtId> xts, Decision.Commit commit) {
+      this(instance, xts, commit, Bytes.EMPTY);
+    }
+
+    /** Repeats the pre-commit of an instance in the ledger, without a signature. */
+    public PreCommit(UndecidedInstance undecided) {
+      this(undecided.instance(), undecided.xts(), undecided.commit());
+    }
+
+    public UndecidedInstance asUndecided() {
+      return new UndecidedInstance(instance, xts, commit);
+    }
+
+    public PreCommit signed(Bytes by) {
+      return new PreCommit(instance, xts, commit, by);
+    }
+
+    public SortedSet<ChainId> chains() {
+      return asUndecided().chains();
+    }
+
+    public Hash32 bundleHash() {
+      return Bundle.hashOf(chains(), xts);
+    }
+
+    public Hash32 statement() {
+      return Statements.ofPreCommit(instance, bundleHash(), CommitProof.of(commit));
+    }
+
+    /** Returns the decision that follows an ack. */
+    public Decided asDecided() {
+      return new Decided(instance, xts, commit);
+    }
+  }
 
   /**
    * The leader's confirmation that a rollup has withdrawn its vote before the bundle was decided.
@@ -101,7 +177,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
   /**
    * Seals the slot: it accepts no more xTs, and the next record starts the next slot.
    *
-   * @param includedXts the xTs committed in the slot, in sequence order
+   * @param includedXts the xTs committed in the slot so far, in sequence order
    */
   record RequestSeal(Slot slot, List<XtId> includedXts) implements InSlot {
 

@@ -7,6 +7,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.termination.TerminationRole;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.SignedVote;
 
@@ -16,6 +17,7 @@ import network.superblock.protocol.message.vote.SignedVote;
  * @param xt the first xT of the bundle
  * @param lifetime how long after the instance's start the vote counts, in whole milliseconds; empty
  *     if it counts until it is withdrawn. See docs/spec/publisher.md, "Overdue votes"
+ * @param termination what the sequencer does if the leader does not respond to a commit vote
  */
 public record Vote(
     InstanceId instance,
@@ -23,12 +25,13 @@ public record Vote(
     ChainId from,
     VoteNumber number,
     Ballot ballot,
-    Optional<Duration> lifetime)
+    Optional<Duration> lifetime,
+    TerminationRole termination)
     implements ProtocolMessage {
 
   /** Creates a vote that does not expire, such as an abort vote. */
   public Vote(InstanceId instance, XtId xt, ChainId from, VoteNumber number, Ballot ballot) {
-    this(instance, xt, from, number, ballot, Optional.empty());
+    this(instance, xt, from, number, ballot, Optional.empty(), TerminationRole.NONE);
   }
 
   /** Returns whether the vote has expired once its two-phase commit has run for {@code age}. */
@@ -39,7 +42,11 @@ public record Vote(
   /** Returns a copy of the vote that expires after the given time, clamped to 1 ms to 24 days. */
   public Vote withLifetime(Duration time) {
     var limit = Duration.ofMillis(Math.clamp(time.toMillis(), 1, Integer.MAX_VALUE));
-    return new Vote(instance, xt, from, number, ballot, Optional.of(limit));
+    return new Vote(instance, xt, from, number, ballot, Optional.of(limit), termination);
+  }
+
+  public Vote with(TerminationRole role) {
+    return new Vote(instance, xt, from, number, ballot, lifetime, role);
   }
 
   /** Returns the hash that a sequencer signs when it votes to commit. */
@@ -49,6 +56,6 @@ public record Vote(
 
   /** Returns a copy of this vote with a different commit-or-abort choice. */
   public Vote with(Ballot other) {
-    return new Vote(instance, xt, from, number, other, lifetime);
+    return new Vote(instance, xt, from, number, other, lifetime, termination);
   }
 }

@@ -22,10 +22,13 @@ import network.superblock.protocol.scp.LegBudget;
  * @param requiresTips whether a leg's tips must cover the coordinator's cost for that leg
  * @param minTip the minimum priority fee per gas of each transaction
  * @param blockShare the percentage of a block's gas available to xTs, from 1 to 100
+ * @param pairsOnly whether to refuse xTs of more than two rollups, which the sequencers cannot
+ *     finish without the publisher
  */
-public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Throttle throttle) {
+public record LegPolicy(
+    boolean requiresTips, Wei minTip, int blockShare, Throttle throttle, boolean pairsOnly) {
 
-  public static final LegPolicy DEFAULT = new LegPolicy(true, Wei.ZERO, 50, Throttle.NONE);
+  public static final LegPolicy DEFAULT = new LegPolicy(true, Wei.ZERO, 50, Throttle.NONE, false);
 
   private static final Address INTEROP_INBOX =
       Address.fromHex("0x4200000000000000000000000000000000000022");
@@ -71,12 +74,12 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
   }
 
   public LegPolicy with(Throttle limits) {
-    return new LegPolicy(requiresTips, minTip, blockShare, limits);
+    return new LegPolicy(requiresTips, minTip, blockShare, limits, pairsOnly);
   }
 
   /** Returns this policy without the rule that tips must cover the coordinator's cost. */
   public LegPolicy withoutTips() {
-    return new LegPolicy(false, minTip, blockShare, throttle);
+    return new LegPolicy(false, minTip, blockShare, throttle, pairsOnly);
   }
 
   /** Returns the share of a block's gas limit that its xTs may use together. */
@@ -92,6 +95,10 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
   /** Returns the rollup operator's rule that a signed leg violates, without executing it. */
   public Optional<VoteRefusal> objectionTo(
       int partners, List<MailboxMessage> inbox, List<Bytes> leg, Wei baseFee, long gasLimit) {
+    var tooMany = objectionToPartners(partners);
+    if (tooMany.isPresent()) {
+      return tooMany;
+    }
     for (var index = 0; index < leg.size(); index++) {
       var raw = leg.get(index);
       if (namesInteropInbox(raw)) {
@@ -106,6 +113,13 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
       }
     }
     return objectionTo(Size.of(partners, inbox, leg), gasLimit);
+  }
+
+  /** Refuses a leg whose xT has more rollups than the operator allows. */
+  public Optional<VoteRefusal> objectionToPartners(int partners) {
+    return pairsOnly && partners > 1
+        ? temporaryRefusal("it takes only xTs of two rollups")
+        : Optional.empty();
   }
 
   /** Returns whether any transaction of a leg offers a tip, however small. */

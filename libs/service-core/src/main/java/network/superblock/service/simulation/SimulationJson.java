@@ -207,6 +207,9 @@ public final class SimulationJson {
     if (!json.isObject()) {
       throw new IllegalArgumentException("expected an object");
     }
+    // The queue and the sequencers upgrade apart, and an earlier release omits this rule.
+    json.findParents("blockShare")
+        .forEach(policy -> ((ObjectNode) policy).putIfAbsent("pairsOnly", JSON.valueToTree(false)));
     try {
       return JSON.treeToValue(json, type);
     } catch (JacksonException e) {

@@ -10,11 +10,13 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PreCommitResponse;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -61,6 +63,7 @@ final class MessageXts {
       case StartSc start -> start.bundle().ids();
       case Vote vote -> List.of(vote.xt());
       case Decided decided -> decided.xts();
+      case SlotRecord.PreCommit record -> record.xts();
       case RequestSeal seal -> seal.includedXts();
       case L2Block block -> remembered(block.hash(), block.includedXts());
       case CandidateBlock candidate -> of(candidate.block());
@@ -71,6 +74,7 @@ final class MessageXts {
       case SuperblockStatus status -> recall(status.hash());
       // The remaining message types name no xT, so they belong to no xT's trace.
       case VoteWithdrawn _,
+          PreCommitResponse _,
           VoteReleased _,
           XtsOverdue _,
           SlotClosed _,

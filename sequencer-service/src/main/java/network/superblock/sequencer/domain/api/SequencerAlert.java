@@ -18,6 +18,9 @@ public sealed interface SequencerAlert {
   /** The publisher has announced a commit that its votes do not prove. The rollup ignores it. */
   record CommitRefused(InstanceId instance, String reason) implements SequencerAlert {}
 
+  /** The partner has told this rollup one outcome, and the leader the other. */
+  record PartnerContradicted(InstanceId instance) implements SequencerAlert {}
+
   /**
    * When a slot started, the publisher reported a head for this rollup that the sequencer cannot
    * accept. The sequencer keeps its own chain (Q1).
@@ -66,6 +69,9 @@ public sealed interface SequencerAlert {
       case CommitRefused(var instance, var reason) ->
           "the publisher's commit of instance %s is refused, because %s"
               .formatted(instance, reason);
+      case PartnerContradicted(var instance) ->
+          "the publisher has decided instance %s against the word of the partner, so its xTs may break"
+              .formatted(instance);
       case HeadRefused(var block, var reason) ->
           "the publisher names block %s as accepted, but %s".formatted(block, reason);
       case Outdated(var version) -> "the publisher speaks the newer protocol version " + version;

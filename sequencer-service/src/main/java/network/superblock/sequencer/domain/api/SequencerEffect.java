@@ -3,11 +3,15 @@ package network.superblock.sequencer.domain.api;
 import java.time.Instant;
 import java.util.Optional;
 import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
+import network.superblock.protocol.message.partner.TerminationRequest;
+import network.superblock.protocol.message.partner.TerminationResponse;
 import network.superblock.sequencer.domain.client.ClientCommand;
 
 /** An action that the sequencer service must carry out, in order. */
@@ -46,6 +50,19 @@ public sealed interface SequencerEffect {
    * be durable before the next effect is executed.
    */
   record WriteNote(boolean isOpen) implements SequencerEffect {}
+
+  /** Replace the note of terms and pre-aborts. It must be durable before the next effect. */
+  record WriteTerminationNote(TerminationNote note) implements SequencerEffect {}
+
+  /** Sign the request's promise, and send it to the partner once. */
+  record CallPartner(ChainId partner, TerminationRequest request) implements SequencerEffect {}
+
+  /** Sign the response's statement, and return it for a {@link SequencerInput.PartnerCalled}. */
+  record RespondToPartner(long request, TerminationResponse response) implements SequencerEffect {}
+
+  /** Report that a hold has ended on the partner's word, without the leader. */
+  record Terminated(InstanceId instance, ChainId partner, boolean isCommit)
+      implements SequencerEffect {}
 
   /**
    * Change a standalone sequencer's journal. The change must be on disk before the execution client

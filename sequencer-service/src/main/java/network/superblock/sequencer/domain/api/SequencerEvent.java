@@ -2,6 +2,8 @@ package network.superblock.sequencer.domain.api;
 
 import java.time.Instant;
 import java.util.Optional;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.sequencer.domain.api.SequencerInput.BlockDue;
 import network.superblock.sequencer.domain.api.SequencerInput.LeavingChanged;
@@ -27,6 +29,8 @@ public sealed interface SequencerEvent
         SequencerInput.ForkAhead,
         SequencerEvent.Recovered,
         SequencerEvent.NewHead,
+        SequencerEvent.PartnerCommitted,
+        SequencerEvent.PartnerAborted,
         SequencerEvent.TrialExecuted,
         SequencerEvent.TrialRefused,
         SequencerEvent.TrialTimedOut,
@@ -44,6 +48,12 @@ public sealed interface SequencerEvent
 
   /** The client's head has moved, so executions and votes on the old head no longer count. */
   record NewHead() implements SequencerEvent {}
+
+  /** The partner has shown the leader's pre-commit, and has acted on it. */
+  record PartnerCommitted(SlotRecord.PreCommit record) implements SequencerEvent {}
+
+  /** The partner has said that the instance cannot commit. */
+  record PartnerAborted(InstanceId instance) implements SequencerEvent {}
 
   /** The execution client executed the bundle's candidate block. Its legs may have failed. */
   record TrialExecuted(Build trial, Built built) implements SequencerEvent {}

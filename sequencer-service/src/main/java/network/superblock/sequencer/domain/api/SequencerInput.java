@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.message.BlockVerdict;
@@ -11,6 +12,8 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.partner.TerminationRequest;
+import network.superblock.protocol.message.partner.TerminationResponse;
 import network.superblock.sequencer.domain.client.CommandResponse;
 
 /** An input of the sequencer. */
@@ -85,6 +88,18 @@ public sealed interface SequencerInput {
 
   /** The process exits in a few seconds. Until then it drains and refuses new xTs. */
   record Stopping() implements SequencerInput {}
+
+  /**
+   * A partner asks to finish an instance. The sequencer must respond with one {@link
+   * SequencerEffect.RespondToPartner}.
+   *
+   * @param number a unique id for this call
+   */
+  record PartnerCalled(long number, TerminationRequest request) implements SequencerInput {}
+
+  /** A partner's endpoint has responded to a {@link SequencerEffect.CallPartner}. */
+  record PartnerResponded(InstanceId instance, TerminationResponse response)
+      implements SequencerInput {}
 
   /** The execution client responded to the command with this number. */
   record ClientResponded(long command, CommandResponse response) implements SequencerInput {}

@@ -1,6 +1,5 @@
 package network.superblock.sequencer.domain.api;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,12 +18,11 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
  * @param closedBlocks the coming blocks that take no further xT, even if they are not due yet
  * @param outOfSync why no xT can run now; empty when one can
  * @param holdsBlock whether the next block is delayed; {@code outOfSync} says why
- * @param maxBlockDelay the operator's timeout for a decision, if any
  * @param outstanding committed xTs that are in no accepted block of the rollup yet
  * @param withheld how many canonical blocks have not been sent to the block store
  * @param awaitingVerdict how many sent blocks have no verdict yet
  * @param rejection the verdict that stops block sending until an operator fixes its cause (Q9)
- * @param waiting some of the mempool transactions that are deferred while a vote is in doubt
+ * @param waiting some of the mempool transactions that are deferred while a vote has no response
  */
 public record SequencerStatus(
     SequencerState state,
@@ -33,7 +31,6 @@ public record SequencerStatus(
     Set<BlockNumber> closedBlocks,
     Optional<String> outOfSync,
     boolean holdsBlock,
-    Optional<Duration> maxBlockDelay,
     List<XtId> outstanding,
     long withheld,
     int awaitingVerdict,

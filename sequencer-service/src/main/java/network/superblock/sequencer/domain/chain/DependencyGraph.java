@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
@@ -22,24 +21,14 @@ public final class DependencyGraph {
 
   private DependencyGraph() {}
 
-  /** Finds the transactions that must wait so that the xT can run after the others. */
-  public static SequencedMap<Bytes, Address> dependents(List<Footprint> xt, List<Footprint> pool) {
-    return dependents(xt, new HashMap<>(), pool);
-  }
-
   /**
-   * Finds the transactions that must wait so that the xT can also run before the others. These
+   * Finds the transactions that must wait so that the xT can run before or after the others. These
    * include the transactions that read the xT's writes.
    */
   public static SequencedMap<Bytes, Address> inEitherOrder(
       List<Footprint> xt, List<Footprint> pool) {
     var changed = new HashMap<Footprint.Key, Address>();
     xt.forEach(each -> each.writes().forEach(key -> changed.put(key, key.account())));
-    return dependents(xt, changed, pool);
-  }
-
-  private static SequencedMap<Bytes, Address> dependents(
-      List<Footprint> xt, Map<Footprint.Key, Address> changed, List<Footprint> pool) {
     var read = new HashSet<Footprint.Key>();
     var senders = new HashMap<Address, Address>();
     for (var each : xt) {

@@ -48,10 +48,11 @@ public interface OpNodeBlocks {
   /** Returns any new change to the on-disk marker that says whether a vote may be pending. */
   Optional<WriteNote> noteToWrite(SequencerState state);
 
-  /**
-   * Prepares for shutdown: getPayload now waits for a pending vote's decision without a timeout.
-   */
-  void stop();
+  /** Records that the partner has responded to a withdrawal in the silent publisher's place. */
+  void notePartnersOutcome();
+
+  /** Returns whether no other process can have voted on the head, or added a block lately. */
+  boolean isSoleProducer();
 
   /** Returns whether a restarted sequencer could produce blocks without first replaying Kafka. */
   boolean isAtRest();

@@ -131,6 +131,11 @@ public final class OutstandingXts {
     return isProven;
   }
 
+  /** Forgets a bundle whose pre-commit has ended in an abort. */
+  public void forget(InstanceId instance) {
+    xts.remove(instance);
+  }
+
   private boolean addIfProven(InstanceId instance, List<XtId> ids, CommitProof proof) {
     var fault = check.fault(instance, ids, proof);
     fault.ifPresent(reason -> alerts.accept(new SequencerAlert.CommitRefused(instance, reason)));

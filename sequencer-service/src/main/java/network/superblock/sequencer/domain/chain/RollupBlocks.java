@@ -103,8 +103,10 @@ public interface RollupBlocks {
     return isJoined() && outbox().sent().equals(block);
   }
 
-  /** Lists the users' transactions that stay out of blocks while a vote is in doubt. */
-  List<WaitingTransaction> waiting();
+  /** Lists the users' transactions that stay out of blocks while a vote has no response. */
+  default List<WaitingTransaction> waiting() {
+    return List.of();
+  }
 
   /** Marks the next block as due, which closes it to further bundles. */
   default void start(BlockAttributes block, Instant now) {

@@ -98,41 +98,21 @@ public sealed interface ClientCommand {
   record ReadBlock(BlockNumber number) implements ClientCommand {}
 
   /**
-   * Re-execute xTs in a new block on op-node's head, without making that block the head. This
-   * restores xTs after a reorg, or tests whether mempool transactions conflict with them. The
-   * response is {@code Built} or {@code Unrepeatable}.
+   * Re-execute xTs in a new block on op-node's head, without making that block the head. After
+   * them, the block includes the mempool transactions that a reorg has removed, except those that
+   * became invalid. The response is {@code Built} or {@code Unrepeatable}.
    *
    * @param first the reorged-out or candidate block in which the xTs first ran, with its receipts
    *     and proofs
    * @param xts the xTs of that block to re-execute, in order; may be empty
+   * @param later the reorged-out blocks, besides the xTs' own, whose transactions are included
    */
-  record Repeat(BlockAttributes attributes, L2Block first, List<XtId> xts, Around around)
+  record Repeat(BlockAttributes attributes, L2Block first, List<XtId> xts, List<L2Block> later)
       implements ClientCommand {
     public Repeat {
       xts = List.copyOf(xts);
+      later = List.copyOf(later);
     }
-  }
-
-  /** The non-xT transactions of a block that re-executes xTs. */
-  sealed interface Around {
-
-    /**
-     * After the re-executed xTs, the new block includes the mempool transactions that a reorg
-     * removed, except those that became invalid.
-     *
-     * @param later the reorged-out blocks, besides the xTs' own, whose transactions are included
-     */
-    record OldPools(List<L2Block> later) implements Around {
-      public OldPools {
-        later = List.copyOf(later);
-      }
-    }
-
-    /**
-     * The new block starts with all transactions of {@code block} and re-executes the xTs after
-     * them. This tests whether those transactions change the xTs' results.
-     */
-    record After(L2Block block) implements Around {}
   }
 
   /** Trace the state accesses of each transaction in a block. Returns Traced. */

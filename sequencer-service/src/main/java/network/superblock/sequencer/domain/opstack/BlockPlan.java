@@ -27,12 +27,6 @@ sealed interface BlockPlan {
   /** The block is the draft, which may be empty, followed by mempool transactions. */
   record WithDraft(BlockAttributes attributes, List<TopXt> draft) implements BlockPlan {}
 
-  /**
-   * A block of the draft's xTs and the mempool transactions that do not conflict with the in-doubt
-   * bundle.
-   */
-  record InDoubt(WithDraft block, InDoubtBundle doubt) implements BlockPlan {}
-
   /** Reuse the committed candidate block as the next block, without mempool transactions. */
   record Candidate(L2Block block) implements Fallback {}
 

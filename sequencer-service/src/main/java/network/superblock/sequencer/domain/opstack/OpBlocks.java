@@ -18,7 +18,6 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.block.L1Depth;
 import network.superblock.protocol.block.OpAttributes;
-import network.superblock.protocol.block.WaitingTransaction;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
@@ -138,7 +137,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
             rules, head, outstanding, topics, alert -> effects.accept(new Report(alert)));
     this.planner = new OpPlanner(rules, next, chain);
     this.production = new OpProduction(rules, next, chain.owed(), effects);
-    this.hold = new PayloadHold(limits);
+    this.hold = new PayloadHold();
   }
 
   @Override
@@ -292,13 +291,14 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     return choice.note().own().contains(choice.head().hash());
   }
 
-  /**
-   * Prepares for shutdown: op-node's getPayload now waits for a pending vote's decision without a
-   * timeout, just as it would after a restart.
-   */
   @Override
-  public void stop() {
-    hold.liftLimit();
+  public void notePartnersOutcome() {
+    hold.cutShort();
+  }
+
+  @Override
+  public boolean isSoleProducer() {
+    return recovery.allowsVote();
   }
 
   @Override
@@ -331,9 +331,9 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     if (withholdsBlocks()) {
       return Optional.of(WITHHOLDING);
     }
-    if (state instanceof BuildingLocked(Withdrawn vote) && hold.holds(now) && hold.isLong(now)) {
+    if (state instanceof BuildingLocked(Withdrawn vote) && hold.isLong(now)) {
       return Optional.of(
-          "the sequencer gives op-node no block until it has read the decision on xT %s (instance %s)%s"
+          "the sequencer gives op-node no block until the publisher or the partner responds on xT %s (instance %s)%s"
               .formatted(vote.xt(), vote.instance(), REMEDY));
     }
     return Optional.empty();
@@ -366,11 +366,6 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   @Override
-  public List<WaitingTransaction> waiting() {
-    return planner.waiting();
-  }
-
-  @Override
   public void advance(SequencerState state, Instant now) {
     chain.advance(maySend(state), now);
     if (state instanceof BuildingLocked(Withdrawn _)) {
@@ -378,7 +373,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     } else {
       hold.end(now);
     }
-    planner.advance(state, hold.isInDoubt(now), now);
+    planner.advance(now);
     reportIfLate(state, now);
     var open = job.filter(OpBlocks::allowsTransactions);
     if (open.isEmpty() || withholdsBlocks()) {
@@ -391,7 +386,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
         planner.fallback(open.get(), call, state),
         state.withheld(),
         now);
-    if (request.isPresent() && !hold.holds(now)) {
+    if (request.isPresent() && !hold.holds()) {
       production.response(request.get().at(), now).ifPresent(this::returnPayload);
     }
   }
@@ -528,7 +523,6 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   @Override
   public void votedWith(CandidateBlock candidate) {
     chain.votedWith(candidate.block());
-    planner.votedWith(candidate);
     // Only votes cast after startup count here, not an earlier process's votes replayed from Kafka.
     hasVotedOnHead = isJoined();
   }

@@ -84,7 +84,7 @@ final class OpNodeChain {
   private final OutstandingXts outstanding;
   private final OwedXts owed;
 
-  /** Candidate blocks, cached separately so that they survive while a vote is long in doubt. */
+  /** Candidate blocks, cached separately so that they survive until a late decision. */
   private final KnownBlocks candidates = new KnownBlocks();
 
   /** Reorged-out blocks with xTs that may need restoring. The block store may lack them. */

@@ -4,8 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.protocol.block.BlockAttributes;
-import network.superblock.protocol.block.WaitingTransaction;
-import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.sequencer.domain.api.ClientsBlock;
 import network.superblock.sequencer.domain.api.SequencerInput.PayloadRequested;
@@ -15,15 +13,13 @@ import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
 import network.superblock.sequencer.domain.chain.NextBlock;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 
-/** Plans the content of an OP rollup's next block from the outstanding and in-doubt xTs. */
+/** Plans the content of an OP rollup's next block from the outstanding xTs. */
 final class OpPlanner {
 
   private final SequencerRules rules;
   private final NextBlock next;
   private final OpNodeChain chain;
   private List<OwedXts.Source> owed = List.of();
-  private Optional<CandidateBlock> lastVote = Optional.empty();
-  private Optional<InDoubtBundle> doubt = Optional.empty();
   private Optional<Instant> restoringSince = Optional.empty();
   private Optional<Instant> joinedAt = Optional.empty();
 
@@ -39,17 +35,13 @@ final class OpPlanner {
     this.chain = chain;
   }
 
-  void votedWith(CandidateBlock candidate) {
-    lastVote = Optional.of(candidate);
-  }
-
   /** Records the client's own block for op-node's getPayload, if it was fetched. */
   void noteClientsBlock(Optional<ClientsBlock> block) {
     expectsRebuild = block.filter(it -> !it.isPlain()).isPresent();
   }
 
-  /** Refreshes the snapshot of missing and in-doubt xTs from which the next block is planned. */
-  void advance(SequencerState state, boolean isInDoubt, Instant now) {
+  /** Refreshes the snapshot of missing xTs from which the next block is planned. */
+  void advance(Instant now) {
     if (chain.isJoined()) {
       joinedAt = joinedAt.or(() -> Optional.of(now));
     }
@@ -65,10 +57,6 @@ final class OpPlanner {
       restoringSince = Optional.empty();
     }
     chain.owed().expire(hasRestoredTooLong(now));
-    doubt =
-        isInDoubt && state instanceof BuildingLocked(Withdrawn vote)
-            ? doubt.or(() -> doubtAbout(vote))
-            : Optional.empty();
   }
 
   boolean isRestoring() {
@@ -82,25 +70,6 @@ final class OpPlanner {
   private boolean isMaxRestoreOver(Optional<Instant> start, Instant now) {
     var limit = rules.op().orElseThrow().maxRestore();
     return start.filter(since -> !now.isBefore(since.plus(limit))).isPresent();
-  }
-
-  /**
-   * Creates the tracker that keeps transactions out of blocks if they conflict with an in-doubt
-   * bundle. Returns empty if this process does not have the bundle's candidate block.
-   */
-  private Optional<InDoubtBundle> doubtAbout(Withdrawn vote) {
-    return lastVote
-        .filter(last -> last.instance().equals(vote.instance()))
-        .map(CandidateBlock::block)
-        .map(block ->
-            new InDoubtBundle(
-                rules,
-                block,
-                block.includedXts().stream().dropWhile(xt -> !xt.equals(vote.xt())).toList()));
-  }
-
-  List<WaitingTransaction> waiting() {
-    return doubt.filter(it -> !it.hasChanged()).map(InDoubtBundle::waiting).orElse(List.of());
   }
 
   private Optional<L2Block> candidate() {
@@ -133,7 +102,7 @@ final class OpPlanner {
     if (!mayOweXts() || hasRestoredTooLong(now)) {
       var again = new BlockPlan.WithDraft(job, List.of());
       var fits = call.isEmpty() ? !expectsRebuild : isClientsBlockPlain(call);
-      return inDoubt(again).orElse(fits ? new BlockPlan.ClientsOwn() : again);
+      return fits ? new BlockPlan.ClientsOwn() : again;
     }
     if (chain.isRewinding()) {
       return new BlockPlan.Empty(job);
@@ -152,8 +121,7 @@ final class OpPlanner {
     if (!isDraftComplete()) {
       return new BlockPlan.Candidate(candidate.get());
     }
-    var block = new BlockPlan.WithDraft(next.attributes().orElseThrow(), next.draft());
-    return inDoubt(block).orElse(block);
+    return new BlockPlan.WithDraft(next.attributes().orElseThrow(), next.draft());
   }
 
   /** Returns the block that op-node gets if the planned one fails or is slow. */
@@ -172,11 +140,5 @@ final class OpPlanner {
 
   private static boolean isClientsBlockPlain(Optional<PayloadRequested> call) {
     return call.flatMap(PayloadRequested::clients).filter(ClientsBlock::isPlain).isPresent();
-  }
-
-  private Optional<BlockPlan> inDoubt(BlockPlan.WithDraft block) {
-    return doubt
-        .filter(it -> it.protects(block.attributes().number()))
-        .map(it -> new BlockPlan.InDoubt(block, it));
   }
 }

@@ -12,7 +12,6 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.sequencer.domain.api.OpRules;
 import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerEffect;
 import network.superblock.sequencer.domain.api.SequencerRules;
@@ -90,9 +89,6 @@ final class OpProduction {
     withheld = legs;
     built = Optional.empty();
     hasFailed = false;
-    if (plan instanceof BlockPlan.InDoubt(_, var doubt)) {
-      doubt.restart();
-    }
   }
 
   /**
@@ -125,10 +121,8 @@ final class OpProduction {
     return switch (plan) {
       case BlockPlan _ when hasFailed -> Optional.empty();
       case BlockPlan.WithDraft block when isDue -> Optional.of(build(block));
-      case BlockPlan.InDoubt(var block, var doubt) when isDue -> doubt.command(build(block));
       case BlockPlan.Restore(var command) -> Optional.of(command);
-      case BlockPlan.WithDraft _, BlockPlan.InDoubt _, BlockPlan.Unknown _, BlockPlan.Fallback _ ->
-          Optional.empty();
+      case BlockPlan.WithDraft _, BlockPlan.Unknown _, BlockPlan.Fallback _ -> Optional.empty();
     };
   }
 
@@ -175,11 +169,6 @@ final class OpProduction {
               && a.results().stream().allMatch(SimulationResult.Succeeded.class::isInstance) ->
           built = Optional.of(rules.block(a.block(), block.draft()));
       case BlockPlan.WithDraft _ -> hasFailed = true;
-      case BlockPlan.InDoubt(var block, var doubt) -> {
-        hasFailed = !doubt.onResponse(build(block), isLastChance(), response);
-        built = doubt.block();
-        return !hasFailed;
-      }
       case BlockPlan.Restore(var repeat) when response instanceof Built a ->
           built = Optional.of(rules.blockWith(a.block(), repeat.xts()));
       case BlockPlan.Restore(var repeat)
@@ -233,11 +222,6 @@ final class OpProduction {
     if (built.isEmpty() && !hasFailed && !isLate && !plan.equals(fallback)) {
       return Optional.empty();
     }
-    if (plan instanceof BlockPlan.InDoubt(_, var doubt) && doubt.bestSoFar().isPresent()) {
-      return doubt
-          .bestSoFar()
-          .map(it -> doubt.hasEmptied() ? withoutPool(it) : new PayloadResponse.Block(it));
-    }
     if (built.isPresent()) {
       return built.map(PayloadResponse.Block::new);
     }
@@ -261,7 +245,6 @@ final class OpProduction {
 
   private String whyWithoutPool() {
     return switch (plan) {
-      case BlockPlan.InDoubt _ -> "a vote is in doubt";
       case BlockPlan.WithDraft _ ->
           hasFailed
               ? "its transactions failed, or were too slow in a dry run"
@@ -281,14 +264,6 @@ final class OpProduction {
     // On a busy machine that time can be twice as long as in their trial.
     var start =
         Collections.max(List.of(requestedAt, plannedAt)).plus(timeOfDraft().multipliedBy(2));
-    // Shorten the wait for the block's build if op-node's getPayload would otherwise be delayed by
-    // more than the operator's max-block-delay setting.
-    var end = start.plus(isRebuildWithoutXts() ? Pool.LONG_TIMEOUT : Pool.TIMEOUT);
-    return rules
-        .op()
-        .flatMap(OpRules::maxBlockDelay)
-        .map(delay -> requestedAt.plus(Collections.max(List.of(delay, Pool.TIMEOUT))))
-        .filter(end::isAfter)
-        .orElse(end);
+    return start.plus(isRebuildWithoutXts() ? Pool.LONG_TIMEOUT : Pool.TIMEOUT);
   }
 }

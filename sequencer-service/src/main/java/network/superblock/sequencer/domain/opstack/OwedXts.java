@@ -19,7 +19,6 @@ import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.sequencer.domain.chain.OutstandingXts;
-import network.superblock.sequencer.domain.client.ClientCommand.Around;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
 
@@ -194,9 +193,7 @@ final class OwedXts {
         height == 0
             ? List.<L2Block>of()
             : withoutXts(sources.subList(1, sources.size()), attributes.number());
-    return blocks
-        .apply(first.block())
-        .map(block -> new Repeat(attributes, block, xts, new Around.OldPools(later)));
+    return blocks.apply(first.block()).map(block -> new Repeat(attributes, block, xts, later));
   }
 
   /**
@@ -266,9 +263,7 @@ final class OwedXts {
           .map(failed::remove)
           .forEach(broken::add);
       var done = new HashSet<>(Set.of(first.ref()));
-      if (repeat.get().around() instanceof Around.OldPools(var later)) {
-        later.forEach(it -> done.add(it.ref()));
-      }
+      repeat.get().later().forEach(it -> done.add(it.ref()));
       dropped.removeIf(source -> done.contains(source.block()));
       ancestors.replayed(done);
     } else {

@@ -6,13 +6,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import network.superblock.sequencer.domain.api.OpRules;
-import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 
 /**
- * Delays the response to op-node's getPayload until the publisher decides the bundle that the
- * sequencer voted on, or confirms the vote's withdrawal. If the operator's timeout expires first,
- * the vote is in doubt. After a long delay, the sequencer pauses voting. See docs/spec/op-stack.md,
+ * Delays the response to op-node's getPayload until the publisher or the partner responds to the
+ * withdrawal of a vote. After a long delay, the sequencer pauses voting. See docs/spec/op-stack.md,
  * "Holding a block".
  */
 final class PayloadHold {
@@ -23,26 +20,14 @@ final class PayloadHold {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
-  private final OpRules rules;
-  private Optional<Duration> limit;
-
   /** When op-node's getPayload began waiting for the publisher to respond to the pending vote. */
   private Optional<Instant> since = Optional.empty();
 
   private Instant lastSeen = Instant.MIN;
+  private boolean isCutShort;
   private boolean wasBlockHeldLong;
   private Duration nextPause = FIRST_PAUSE;
   private Instant pausedUntil = Instant.MIN;
-
-  PayloadHold(OpRules rules) {
-    this.rules = rules;
-    this.limit = rules.maxBlockDelay();
-  }
-
-  /** Removes the timeout, so that getPayload is held until the publisher responds. */
-  void liftLimit() {
-    limit = Optional.empty();
-  }
 
   /**
    * Tracks how long op-node's getPayload has waited for the decision on a vote. The timer restarts
@@ -51,7 +36,7 @@ final class PayloadHold {
    * @param isPayloadRequested whether op-node is waiting for a block
    */
   void update(boolean isPayloadRequested, Instant now) {
-    var wasPaused = holds(lastSeen) && now.isAfter(lastSeen.plus(LONG_HOLD.multipliedBy(2)));
+    var wasPaused = holds() && now.isAfter(lastSeen.plus(LONG_HOLD.multipliedBy(2)));
     if (wasPaused || (isPayloadRequested && since.isEmpty())) {
       since = Optional.of(now);
     }
@@ -63,12 +48,18 @@ final class PayloadHold {
    * delay, voting pauses, each time for twice as long up to a limit.
    */
   void end(Instant now) {
-    if (isLong(now)) {
+    if (isLong(now) || isCutShort) {
       wasBlockHeldLong = true;
       pausedUntil = now.plus(nextPause);
       nextPause = Collections.min(List.of(nextPause.multipliedBy(2), LONGEST_PAUSE));
     }
     since = Optional.empty();
+    isCutShort = false;
+  }
+
+  /** Counts the current hold as long, because only the partner's response keeps it short. */
+  void cutShort() {
+    isCutShort = holds();
   }
 
   /**
@@ -87,20 +78,8 @@ final class PayloadHold {
     return since.filter(start -> now.isAfter(start.plus(LONG_HOLD))).isPresent();
   }
 
-  boolean holds(Instant now) {
-    return since.isPresent() && endsAt().map(now::isBefore).orElse(true);
-  }
-
-  /**
-   * Returns whether the undecided vote counts as in doubt. This starts shortly before getPayload
-   * stops waiting for the decision, to leave time to build a block without transactions that
-   * conflict with the bundle.
-   */
-  boolean isInDoubt(Instant now) {
-    return endsAt()
-        .filter(end -> !now.isBefore(end.minus(Pool.TIMEOUT)))
-        .filter(end -> now.isBefore(end.plus(rules.maxDoubt())))
-        .isPresent();
+  boolean holds() {
+    return since.isPresent();
   }
 
   boolean pausesVotes(Instant now) {
@@ -108,12 +87,6 @@ final class PayloadHold {
   }
 
   Stream<Instant> wakeTimes() {
-    return Stream.concat(
-        Stream.of(pausedUntil, holds(lastSeen) ? lastSeen.plus(LONG_HOLD) : Instant.MIN),
-        endsAt().stream().flatMap(end -> Stream.of(end.minus(Pool.TIMEOUT), end)));
-  }
-
-  private Optional<Instant> endsAt() {
-    return since.flatMap(start -> limit.map(start::plus));
+    return Stream.of(pausedUntil, holds() ? lastSeen.plus(LONG_HOLD) : Instant.MIN);
   }
 }

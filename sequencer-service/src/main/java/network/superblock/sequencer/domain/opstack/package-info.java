@@ -16,7 +16,6 @@
  *       afterwards.
  *   <li>{@link OpPlanner} and {@link OpProduction}: the next block's content, and the fallback if
  *       the client fails or is slow.
- *   <li>{@link InDoubtBundle}: which local transactions wait while a vote is in doubt.
  *   <li>{@link ExecutedTop}: whether a re-executed xT has its original result. {@code OpCommands}
  *       supplies the receipts.
  * </ul>

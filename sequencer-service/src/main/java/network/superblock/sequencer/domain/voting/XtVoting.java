@@ -18,6 +18,7 @@ import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.termination.TerminationRole;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CandidateRef;
 import network.superblock.protocol.message.vote.VoteRefusal;
@@ -140,7 +141,8 @@ public final class XtVoting {
    *
    * @param overdueAt when the vote expires for the leader, on the sequencer's clock
    */
-  public Voted vote(Unvoted participation, L2Block candidate, Instant overdueAt) {
+  public Voted vote(
+      Unvoted participation, L2Block candidate, Instant overdueAt, TerminationRole role) {
     var legs = participation.legs();
     var number = participation.number().next();
     var ref = new CandidateRef(candidate.number(), candidate.hash(), candidate.parentHash());
@@ -151,7 +153,8 @@ public final class XtVoting {
     topics.accept(new CandidateBlock(participation.instance(), number, candidate));
     topics.accept(
         new Vote(participation.instance(), participation.xt(), chain, number, ballot)
-            .withLifetime(Duration.between(legs.startedAt(), overdueAt)));
+            .withLifetime(Duration.between(legs.startedAt(), overdueAt))
+            .with(role));
     return new Voted(legs, number);
   }
 

@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.ethereum.BlockNumber;
@@ -35,13 +34,7 @@ class OpDishonestPublisherTest {
   private static final Duration MAX_RESTORE = Duration.ofSeconds(20);
 
   private final TestOpNode node =
-      new TestOpNode(
-          new OpRules(
-              Optional.empty(),
-              Duration.ofHours(1),
-              Duration.ofHours(1),
-              MAX_RESTORE,
-              Duration.ZERO));
+      new TestOpNode(new OpRules(Duration.ofHours(1), MAX_RESTORE, Duration.ZERO));
   private final TestRollup rollup = node.rollup;
 
   OpDishonestPublisherTest() {

@@ -56,16 +56,7 @@ final class TestOpNode {
 
   /** Returns a rollup whose op-node has started the job for block 1. */
   static TestOpNode sequencing() {
-    return sequencing(OpRules.DEFAULT);
-  }
-
-  /** Returns such a rollup whose operator has set max-block-delay to three seconds. */
-  static TestOpNode withLimit() {
-    return sequencing(OpRules.DEFAULT.withMaxBlockDelay(Duration.ofSeconds(3)));
-  }
-
-  private static TestOpNode sequencing(OpRules rules) {
-    var node = new TestOpNode(rules);
+    var node = new TestOpNode(OpRules.DEFAULT);
     node.startJob();
     return node;
   }

@@ -28,6 +28,7 @@ import network.superblock.protocol.message.SettlementEvent.RebuildRequested;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.VoidXts;
 import network.superblock.protocol.message.SettlementEvent.Voids;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.settlement.ChainPair;
@@ -36,6 +37,7 @@ import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.message.settlement.RollBacks;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.settlement.RollupLedger.Membership;
+import network.superblock.protocol.message.settlement.UndecidedInstance;
 import network.superblock.protocol.message.vote.CommitProof;
 import network.superblock.protocol.message.vote.Decision;
 import org.pcollections.TreePMap;
@@ -47,6 +49,8 @@ import org.pcollections.TreePMap;
  *
  * @param commits the signed votes for each committed bundle that some rollup had yet to include
  *     when the slot began
+ * @param undecided the pre-committed instances that await an ack or a pre-abort. They do not affect
+ *     settlement, because no block of their rollups is accepted meanwhile
  * @param superblocks what superblock-service has reported since the slot began
  */
 public record LedgerState(
@@ -58,6 +62,7 @@ public record LedgerState(
     TreePMap<ChainId, RollupLedger> rollups,
     TreePMap<InstanceId, CommittedBundle> unsettled,
     TreePMap<InstanceId, CommitProof> commits,
+    TreePMap<InstanceId, UndecidedInstance> undecided,
     RollBacks rollBacks,
     Suspensions suspensions,
     Superblocks superblocks) {
@@ -85,6 +90,7 @@ public record LedgerState(
         TreePMap.from(ledger.rollups()),
         TreePMap.from(ledger.unsettled()),
         TreePMap.from(ledger.commits()),
+        TreePMap.from(ledger.undecided()),
         ledger.rollBacks(),
         new Suspensions(TreePMap.from(ledger.suspended())),
         new Superblocks.Valid());
@@ -108,7 +114,8 @@ public record LedgerState(
         unsettled,
         rollBacks,
         suspensions.pairs(),
-        needed);
+        needed,
+        undecided);
   }
 
   /** Returns true if settlement is decided for the last slot that stopped accepting xTs. */
@@ -165,11 +172,46 @@ public record LedgerState(
   public SortedMap<ChainId, BlockRef> heads() {
     var heads = new TreeMap<ChainId, BlockRef>();
     rollups.forEach((chain, rollup) -> {
-      if (takesPart(rollup)) {
+      if (takesPart(chain)) {
         heads.put(chain, rollup.head().ref());
       }
     });
     return heads;
+  }
+
+  public LedgerState preCommitted(SlotRecord.PreCommit record) {
+    return withUndecided(undecided.plus(record.instance(), record.asUndecided()));
+  }
+
+  /** Applies the decision on a pre-committed instance, whose slot may be closed by now. */
+  public LedgerState decided(SlotRecord.Decided end) {
+    var next = withUndecided(undecided.minus(end.instance()));
+    // The ledger drops what a retired rollup shares with others, as it has done at the rollback.
+    return end.decision() instanceof Decision.Commit commit
+            && Collections.disjoint(commit.votes().keySet(), retired())
+        ? next.committed(end.instance(), end.xts(), commit)
+        : next;
+  }
+
+  /** Returns whether the rollup is in a pre-committed instance. */
+  public boolean isUndecidedOn(ChainId chain) {
+    return undecided.values().stream().anyMatch(it -> it.commit().votes().containsKey(chain));
+  }
+
+  private LedgerState withUndecided(TreePMap<InstanceId, UndecidedInstance> next) {
+    return new LedgerState(
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        rollups,
+        unsettled,
+        commits,
+        next,
+        rollBacks,
+        suspensions,
+        superblocks);
   }
 
   public LedgerState committed(InstanceId instance, List<XtId> xts, Decision.Commit decision) {
@@ -191,6 +233,7 @@ public record LedgerState(
         unsettled.plus(
             instance, new CommittedBundle(xts, new TreeSet<>(decision.votes().keySet()))),
         commits.plus(instance, CommitProof.of(decision)),
+        undecided,
         rollBacks,
         suspensions,
         superblocks);
@@ -218,6 +261,7 @@ public record LedgerState(
         each(rollups, rollup -> RollupLedgers.sealed(rollup, sealed)),
         unsettled,
         commits,
+        undecided,
         rollBacks,
         suspensions,
         superblocks);
@@ -244,6 +288,7 @@ public record LedgerState(
             each(settled, rollup -> RollupLedgers.closed(rollup, slot)),
             unsettled.minusAll(b.xts().keySet()),
             commits,
+            undecided,
             Collections.disjoint(end.leftOut(), rollBacks.reverted())
                 ? new RollBacks(
                     rollBacks.onL1(),
@@ -264,6 +309,7 @@ public record LedgerState(
               each(rollups, rollup -> RollupLedgers.closed(rollup, slot)),
               unsettled,
               commits,
+              undecided,
               rollBacks,
               suspensions,
               superblocks);
@@ -300,6 +346,7 @@ public record LedgerState(
     var next = each(rollups, LedgerState::leaving);
     var unsettling = new TreeSet<ChainId>();
     groupsOf(unsettled.values()).forEach(unsettling::addAll);
+    undecided.values().forEach(it -> unsettling.addAll(it.chains()));
     for (var anchor : anchors.entrySet()) {
       var chain = anchor.getKey();
       var known = next.get(chain);
@@ -359,6 +406,7 @@ public record LedgerState(
         rollups,
         unsettled.plusAll(xts),
         commits,
+        undecided,
         new RollBacks(rollBacks.onL1(), rollBacks.voidUpTo(), rollBacks.reverted(), batch.to()),
         suspensions,
         new Superblocks.Valid());
@@ -414,6 +462,7 @@ public record LedgerState(
         TreePMap.from(next),
         unsettled.minusAll(forgotten),
         commits,
+        undecided,
         new RollBacks(
             by instanceof RollBackFinalized onL1 ? onL1.ordinal() : rollBacks.onL1(),
             closed,
@@ -440,6 +489,7 @@ public record LedgerState(
         rollups,
         unsettled,
         commits,
+        undecided,
         rollBacks,
         suspensions,
         next);
@@ -459,6 +509,7 @@ public record LedgerState(
         rollups,
         unsettled,
         commits,
+        undecided,
         rollBacks,
         next,
         superblocks);
@@ -476,13 +527,18 @@ public record LedgerState(
         nextRollups,
         nextUnsettled,
         commits,
+        undecided,
         rollBacks,
         suspensions,
         superblocks);
   }
 
-  static boolean takesPart(RollupLedger rollup) {
-    return rollup.membership() == Membership.ACTIVE || !rollup.outstanding().isEmpty();
+  boolean takesPart(ChainId chain) {
+    var rollup = rollups.get(chain);
+    return rollup != null
+        && (rollup.membership() == Membership.ACTIVE
+            || !rollup.outstanding().isEmpty()
+            || (rollup.membership() == Membership.LEFT && isUndecidedOn(chain)));
   }
 
   private static TreePMap<ChainId, RollupLedger> each(

@@ -37,9 +37,7 @@ public final class LedgerVerdicts {
   public static LedgerState accepted(LedgerState ledger, BlockVerdict.Accepted block) {
     var chain = block.chain();
     var rollup = ledger.rollups().get(chain);
-    if (rollup == null
-        || !LedgerState.takesPart(rollup)
-        || block.rewinds() < rollup.rewinds().count()) {
+    if (rollup == null || !ledger.takesPart(chain) || block.rewinds() < rollup.rewinds().count()) {
       return ledger;
     }
     var next = ledger.with(chain, RollupLedgers.accepting(rollup, block, ledger.closed()));

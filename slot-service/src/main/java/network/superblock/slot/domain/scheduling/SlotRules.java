@@ -1,6 +1,7 @@
 package network.superblock.slot.domain.scheduling;
 
 import java.time.Duration;
+import java.util.Optional;
 import network.superblock.protocol.SlotSchedule;
 
 /**
@@ -13,13 +14,15 @@ import network.superblock.protocol.SlotSchedule;
  * @param settleAfter the time after which a superblock is built even without xTs
  * @param maxMissedSeals for how many consecutive slots a rollup may fail to include committed xTs
  *     before its partners settle without it
+ * @param ruling how to end an instance that would otherwise stay undecided
  */
 public record SlotRules(
     SlotSchedule schedule,
     Duration sealGrace,
     int maxUnsettled,
     Duration settleAfter,
-    int maxMissedSeals) {
+    int maxMissedSeals,
+    Optional<Ruling> ruling) {
 
   public SlotRules {
     if (sealGrace.isNegative() || sealGrace.compareTo(schedule.sealCutover()) >= 0) {

@@ -43,6 +43,7 @@ public final class StartConditions {
     var rollup = ledger.rollups().get(chain);
     return rollup != null
         && rollup.membership() == Membership.ACTIVE
+        && !ledger.isUndecidedOn(chain)
         && !RollupLedgers.blocksSettlement(rollup, ledger.sealed())
         && rollup.head().timestamp().plus(rules.schedule().duration()).isAfter(now)
         && (!openSlot.leftOut().contains(chain)

@@ -42,7 +42,7 @@ class OffersTest {
   void startsAnOfferAsItIs() {
     var bundle = Fixtures.planned(AB, "ping");
 
-    leader.whenOffered(bundle).then(new StartSc(instance(SLOT, 0), bundle));
+    leader.whenOffered(bundle).then(StartSc.of(instance(SLOT, 0), bundle));
   }
 
   @Test

@@ -115,6 +115,11 @@ record BankFault(Moment moment, List<Injection> injections) {
     return injections.stream().anyMatch(it -> it.stops(rollup));
   }
 
+  /** Returns whether some services still run the last release. */
+  boolean isUpgrade() {
+    return injections.stream().anyMatch(it -> it.signal() == Signal.UPGRADE);
+  }
+
   boolean hidesDecisionFrom(ChainId rollup) {
     return injections.stream().anyMatch(it -> it.hidesDecisionFrom(rollup));
   }

@@ -1,8 +1,6 @@
 package network.superblock.acceptance.bank;
 
-import static network.superblock.acceptance.TestDevnet.A;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -44,6 +42,7 @@ class BankIT {
       BLOCK KILL client-A + KILL op-node-B + KILL console + KILL relayer-service;
       COMMIT KILL sequencer-A + KILL kafka + KILL xt-queue-service;
       RUSH PARTITION sequencer-A 12;
+      VOTE KILL slot-service + KILL kafka;
       VOTE KILL sequencer-B + STOP block-store-service 10 + STOP postgres 10;
       ANY KILL slot-service + KILL block-store-service + KILL postgres + KILL gateway-A\
       """;
@@ -103,37 +102,6 @@ class BankIT {
   }
 
   /**
-   * An operator's limit keeps its blocks coming, and the greedy users then break their xTs. The xT
-   * that a partition meets may abort, so several follow each other.
-   */
-  @Test
-  @Tag("nightly")
-  @Timeout(900)
-  void withALimitAPartitionBreaksAnXtAndStopsNoBlock(
-      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path data) {
-    BankNetwork.run(
-        Setup.OP_STACK,
-        data,
-        service ->
-            service.label().equals("sequencer-" + A)
-                ? service.with("superblock.sequencer.op-stack.max-block-delay", "3s")
-                : service,
-        network -> {
-          try (var run = new BankRun(network, 1);
-              var onA = new HeightWatch(network.clientsOf(A))) {
-            run.open();
-            var began = Instant.now();
-            var partitions =
-                Collections.nCopies(10, BankFault.parse("RUSH PARTITION sequencer-A 12"));
-
-            assertThatThrownBy(() -> partitions.forEach(run::survive))
-                .hasMessageContaining("is BROKEN");
-            assertThat(onA.blocks().longestGapSince(began)).isLessThan(Duration.ofSeconds(10));
-          }
-        });
-  }
-
-  /**
    * The books hold the rollups' blocks against the queue, so they fail for an xT that it has
    * forgotten.
    */
@@ -167,19 +135,23 @@ class BankIT {
     var old = Release.checkout();
     var seed = Long.getLong("seed", new Random().nextInt(1_000_000));
     System.out.printf("The upgrade runs with -Dseed=%d in %s%n", seed, data);
-    BankNetwork.runFrom(
-        old,
-        data,
-        network -> {
-          var upgrades = new ArrayList<>(network.operations());
-          Collections.shuffle(upgrades, new Random(seed));
-          try (var run = new BankRun(network, seed)) {
-            run.open();
-            upgrades.forEach(
-                it -> run.survive(new BankFault(BankFault.Moment.COMMIT, List.of(it))));
-            run.closeBooks();
-          }
-        });
+    // An operator upgrades geth after the sequencers, as the changelog says.
+    System.setProperty("GETH", old.resolve("geth").toString());
+    try {
+      BankNetwork.runFrom(old, data, network -> upgradeEachService(network, seed));
+    } finally {
+      System.clearProperty("GETH");
+    }
+  }
+
+  private static void upgradeEachService(BankNetwork network, long seed) {
+    var upgrades = new ArrayList<>(network.operations());
+    Collections.shuffle(upgrades, new Random(seed));
+    try (var run = new BankRun(network, seed)) {
+      run.open();
+      upgrades.forEach(it -> run.survive(new BankFault(BankFault.Moment.COMMIT, List.of(it))));
+      run.closeBooks();
+    }
   }
 
   private static Stream<BankFault> parse(String faults) {

@@ -101,7 +101,7 @@ final class BankNetwork extends TestDevnet {
     this.data = data;
     this.kafka = kafka;
     this.addresses = addresses;
-    this.slotReplicas = new SlotReplicas(data, addresses);
+    this.slotReplicas = new SlotReplicas(data, addresses, waitsForDecisions(A));
     Stream.of(
             "slot-service",
             "xt-queue-service",

@@ -18,6 +18,7 @@ import network.superblock.acceptance.Await;
 import network.superblock.api.xt.XtReport;
 import network.superblock.cli.command.Exit;
 import network.superblock.client.ApiException;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.market.ArrivalRate;
@@ -226,6 +227,9 @@ final class BankRun implements AutoCloseable {
         .longestPause()
         .ifPresent(limit ->
             assertThat(commits.longestGapSince(began)).as("the pause in xTs").isLessThan(limit));
+    if (!fault.stops(A) && !fault.stops(B) && length.compareTo(UNTOUCHED_GAP) > 0) {
+      assertALocalSwapRanBetween(began, ended);
+    }
     if (network.movesLeadFirst(fault)) {
       assertThat(gapOnA)
           .as("the gap of blocks while the lead moves")
@@ -234,12 +238,27 @@ final class BankRun implements AutoCloseable {
     Map.of(A, gapOnA, B, gapOnB)
         .forEach((rollup, gap) -> {
           if (!fault.stops(rollup)) {
-            var mayHold = network.waitsForDecisions(rollup) && fault.hidesDecisionFrom(rollup);
+            var mayHold =
+                network.waitsForDecisions(rollup)
+                    && fault.hidesDecisionFrom(rollup)
+                    && (fault.stops(rollup.equals(A) ? B : A) || fault.isUpgrade());
             assertThat(gap)
                 .as("the gap of blocks on %s, whose programs ran", rollup)
                 .isLessThan(mayHold ? length.plus(TO_RECOVER) : UNTOUCHED_GAP);
           }
         });
+  }
+
+  private void assertALocalSwapRanBetween(Instant began, Instant ended) {
+    var node = new NodeClient(network.clientsOf(B).getFirst());
+    assertThat(market.localSwaps())
+        .filteredOn(it -> it.sentAt().isAfter(began))
+        .as("the local swaps during the fault")
+        .anyMatch(it ->
+            node.blockOf(it.transaction())
+                .map(node::timestampOf)
+                .filter(ended::isAfter)
+                .isPresent());
   }
 
   private static String seconds(Duration time) {

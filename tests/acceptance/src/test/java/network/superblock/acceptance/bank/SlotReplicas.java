@@ -24,10 +24,16 @@ final class SlotReplicas {
 
   private final Path data;
   private final Map<String, URI> replicas;
+  private final String point;
   private String leader = FIRST;
 
-  /** Picks the replicas out of all services' own addresses, by their labels. */
-  SlotReplicas(Path data, Map<String, URI> services) {
+  /**
+   * Picks the replicas out of all services' own addresses, by their labels.
+   *
+   * @param preCommits whether a commit begins with a pre-commit, as it does with an OP Stack rollup
+   */
+  SlotReplicas(Path data, Map<String, URI> services, boolean preCommits) {
+    this.point = preCommits ? "slot.decided.PreCommit" : "slot.decided.Decided";
     this.data = data;
     this.replicas = new TreeMap<>(services);
     replicas.keySet().retainAll(List.of(FIRST, SECOND));
@@ -84,6 +90,6 @@ final class SlotReplicas {
   }
 
   private Path failpoint(String replica, String suffix) {
-    return data.resolve("failpoints", replica, "slot.decided.Decided" + suffix);
+    return data.resolve("failpoints", replica, point + suffix);
   }
 }

@@ -58,7 +58,7 @@ abstract class OnOpDevnet {
   /** After a held block, a sequencer pauses its votes for up to a minute. */
   @BeforeEach
   void awaitBothInSync() {
-    sequencerOfA.useDefaults();
+    sequencerOfA.awaitInSync();
     var ofB = clientAt(network.sequencer(B)).sequencer();
     Await.within(TestDevnet.LIMIT).until(ofB::report, it -> it.outOfSync().isEmpty());
   }

@@ -106,16 +106,24 @@ class OpFaultsIT extends OnOpDevnet {
     var lastBlock = network.height(A) + 8;
     var xt = firstMove(user, token, deadline, lastBlock);
     var mode = "mode --sequencer %s ".formatted(network.sequencer(A));
+    sequencerOfA.pauseAt("sequencer.read.PreCommit");
+    network.waitFor(network.submit(xt), COMMITTED);
+    sequencerOfA.signal("KILL");
+    sequencerOfA.release("sequencer.read.PreCommit");
+
     network
         .devnet()
         .infrastructure()
         .ownStores()
-        .withoutDecisions(() -> {
-          network.submit(xt);
-          network.waitFor(xt.id(), COMMITTED);
-          rollupCommand(0, mode + "off --force");
-          Await.within(LIMIT).until(() -> network.height(A) > lastBlock);
-        });
+        .withoutDecisions(
+            A,
+            () -> {
+              // A new process does not ask the partner, so it cannot learn of the commit.
+              sequencerOfA.restart();
+              Await.within(LIMIT).ignoreExceptions().untilAsserted(sequencerOfA::status);
+              rollupCommand(0, mode + "off --force");
+              Await.within(LIMIT).until(() -> network.height(A) > lastBlock);
+            });
     rollupCommand(0, mode + "on");
 
     network.waitFor(xt.id(), BROKEN);
@@ -232,10 +240,12 @@ class OpFaultsIT extends OnOpDevnet {
         .devnet()
         .infrastructure()
         .ownStores()
-        .withoutDecisions(() -> {
-          network.waitFor(network.submit(xt), ABORTED);
-          network.candidateOfA(xt);
-        });
+        .withoutDecisions(
+            A,
+            () -> {
+              network.waitFor(network.submit(xt), ABORTED);
+              network.candidateOfA(xt);
+            });
     var all = EthereumBlock.decode(network.candidateOfA(xt).block()).transactions();
     var top = all.subList(Deposit.countIn(all), all.size());
     var client = network.client(A);

@@ -200,14 +200,16 @@ class OpSetupsIT {
     var all = cluster.members();
     awaitMined(submit());
 
-    // The first leader never learns the decision on its vote.
+    // The first leader does not read the decision on its vote.
     devnet
         .infrastructure()
         .ownStores()
-        .withoutDecisions(() -> {
-          network.waitFor(submit().id(), COMMITTED);
-          cluster.transferLead(all.get(0), all.get(1));
-        });
+        .withoutDecisions(
+            rollup.chain(),
+            () -> {
+              network.waitFor(submit().id(), COMMITTED);
+              cluster.transferLead(all.get(0), all.get(1));
+            });
     awaitMined(sent.getLast());
 
     network.waitFor(submit().id(), COMMITTED);

@@ -14,25 +14,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
+import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.GreedyUser;
 import network.superblock.acceptance.Results;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.acceptance.browser.FirstApp;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.ethereum.Bytes;
-import network.superblock.protocol.block.WaitingTransaction;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.RecordedMetrics;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -163,16 +161,6 @@ class OpStackIT extends OnOpDevnet {
     commitsAnXt();
   }
 
-  @Test
-  void withALimitALateCommitIsRestoredWhileOtherUsersGoOnAndDoctorWarns() {
-    decidesLate(0, true);
-
-    var doctor = "doctor --verbose --wait 1m --url " + network.devnet().endpoints().console();
-    assertThat(OpDevnet.command(0, doctor))
-        .contains("WARN rollup %s: waits only 3000 ms".formatted(A))
-        .containsOnlyOnce("waits only");
-  }
-
   /**
    * A sequencer that has not read its decision gives op-node no block, so the later calls cannot
    * come then.
@@ -211,7 +199,7 @@ class OpStackIT extends OnOpDevnet {
         submitGreedily(xt);
       }
       case A_COMMITTED_XT -> {
-        var decision = "sequencer.read.Decided";
+        var decision = "sequencer.read.PreCommit";
         sequencerOfA.pauseAt(decision);
         submitGreedily(xt);
         sequencerOfA.awaitReached(decision);
@@ -224,11 +212,13 @@ class OpStackIT extends OnOpDevnet {
               .devnet()
               .infrastructure()
               .ownStores()
-              .withoutDecisions(() -> {
-                network.waitFor(submitGreedily(xt).id(), COMMITTED);
-                sequencerOfA.pauseAt(point);
-                inject.run();
-              });
+              .withoutDecisions(
+                  A,
+                  () -> {
+                    network.waitFor(submitGreedily(xt).id(), COMMITTED);
+                    sequencerOfA.pauseAt(point);
+                    inject.run();
+                  });
     }
 
     awaitMined(xt);
@@ -250,41 +240,6 @@ class OpStackIT extends OnOpDevnet {
     }
   }
 
-  /** The decision stays away for this many seconds after a block has gone without the xT. */
-  @ParameterizedTest
-  @CsvSource({"0, false", "10, true", "10, false", "60, true", "60, false"})
-  void decidesLate(int seconds, boolean commits) {
-    sequencerOfA.useLimit();
-    var client = network.client(A);
-    var counter = deployOnA(COUNTER);
-    var xt = guardedBy(counter, 0, network.nextUser(), commits);
-    var user = network.nextUser();
-    var rival =
-        user.sign(
-            client.chain(),
-            client.nextNonce(user.address()),
-            Optional.of(counter),
-            Bytes.EMPTY,
-            GAS);
-
-    withoutTheDecisionOn(
-        xt,
-        commits,
-        () -> {
-          client.send(rival);
-          var stranger = Optional.of(Accounts.l1Publisher().address());
-          network.nextUser().transact(client, stranger, Bytes.EMPTY, GAS);
-          sleep(Duration.ofSeconds(seconds));
-          assertThat(client.blockOf(hashOf(rival))).isEmpty();
-          assertThat(sequencerOfA.status().waitingTransactions())
-              .extracting(WaitingTransaction::account)
-              .containsExactly(counter);
-        });
-
-    client.awaitSuccess(hashOf(rival));
-    assertEnded(xt, commits);
-  }
-
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void decidesOneSecondLate(boolean commits) {
@@ -295,21 +250,44 @@ class OpStackIT extends OnOpDevnet {
     assertEnded(xt, commits);
   }
 
+  @Test
+  void aRollupThatCannotReadTheDecisionAsksItsPartner() {
+    var xt = guardedBy(deployOnA(COUNTER), 0, network.nextUser(), true);
+    var metrics = new RecordedMetrics(List.of(network.sequencer(A)), LIMIT);
+    metrics.scrapeAndHold();
+    var blocks = BlockCount.start(network.sequencer(A));
+
+    withoutTheDecisionOn(
+        xt,
+        true,
+        () -> {
+          awaitMined(xt);
+          network.awaitBlocks(A, 5);
+        });
+
+    blocks.assertOnTime();
+    metrics.scrapeAndHold();
+    metrics.expectFired("FinishedWithoutPublisher");
+    metrics.verify();
+  }
+
   private void withoutTheDecisionOn(XtRequest xt, boolean commits, Runnable meanwhile) {
     network
         .devnet()
         .infrastructure()
         .ownStores()
-        .withoutDecisions(() -> {
-          if (commits) {
-            submit(xt);
-          } else {
-            network.submit(xt);
-          }
-          network.waitFor(xt.id(), commits ? COMMITTED : ABORTED);
-          network.candidateOfA(xt);
-          meanwhile.run();
-        });
+        .withoutDecisions(
+            A,
+            () -> {
+              if (commits) {
+                submit(xt);
+              } else {
+                network.submit(xt);
+              }
+              network.waitFor(xt.id(), commits ? COMMITTED : ABORTED);
+              network.candidateOfA(xt);
+              meanwhile.run();
+            });
   }
 
   private void assertEnded(XtRequest xt, boolean commits) {

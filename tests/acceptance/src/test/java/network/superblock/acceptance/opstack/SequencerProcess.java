@@ -21,15 +21,13 @@ import network.superblock.ethereum.ChainId;
 
 /** Moves one sequencer out of the network's JVM, so that a test can kill it at a failpoint. */
 final class SequencerProcess implements AutoCloseable {
-  private final ServiceSpec shipped;
   private final SequencerApi api;
   private final Path data;
-  private ServiceSpec service;
+  private final ServiceSpec service;
   private ServiceProcess process;
 
   SequencerProcess(Devnet devnet, ChainId chain, Path data) {
-    this.shipped = devnet.plan().service("sequencer-" + chain);
-    this.service = shipped;
+    this.service = devnet.plan().service("sequencer-" + chain);
     this.api = clientAt(service.http()).sequencer();
     this.data = data;
     devnet.stop(service.label());
@@ -39,24 +37,6 @@ final class SequencerProcess implements AutoCloseable {
   private ServiceProcess launch() {
     return new ServiceProcess(
         service, data, true, Map.of(), System.out::println, System.out::println);
-  }
-
-  /** Runs it with a max-block-delay of three seconds, and waits until it takes xTs. */
-  void useLimit() {
-    use(shipped.with("superblock.sequencer.op-stack.max-block-delay", "3s"));
-  }
-
-  /** Runs it without a limit, and waits until it takes xTs. */
-  void useDefaults() {
-    use(shipped);
-  }
-
-  private void use(ServiceSpec wanted) {
-    if (!wanted.equals(service)) {
-      service = wanted;
-      restart();
-    }
-    awaitInSync();
   }
 
   /** Makes the thread that comes to a point wait there until {@link #release}. */

@@ -19,6 +19,7 @@ public final class RunningProcess {
   private long pausedAt;
   private boolean isPaused;
   private boolean isCutOff;
+  private boolean hasLostKafka;
   private boolean hasEnded;
 
   RunningProcess(VirtualClock clock, Consumer<RunningProcess> exited) {
@@ -61,6 +62,11 @@ public final class RunningProcess {
     return isCutOff;
   }
 
+  /** Whether the process's connections to Kafka reach nothing, although others may. */
+  public boolean hasLostKafka() {
+    return hasLostKafka || isCutOff;
+  }
+
   /** The program can't go on. */
   public void exit() {
     end();
@@ -71,6 +77,7 @@ public final class RunningProcess {
   public RunningProcess part() {
     var part = new RunningProcess(clock, _ -> {});
     part.isCutOff = isCutOff;
+    part.hasLostKafka = hasLostKafka;
     parts.add(part);
     return part;
   }
@@ -110,6 +117,11 @@ public final class RunningProcess {
     while (!waiting.isEmpty() && !isPaused && !hasEnded) {
       waiting.remove().run();
     }
+  }
+
+  void loseKafka(boolean next) {
+    hasLostKafka = next;
+    parts.forEach(part -> part.loseKafka(next));
   }
 
   void cutOff(boolean next) {

@@ -105,12 +105,21 @@ public final class Service {
     });
   }
 
+  /** The process reaches everything but Kafka for so many milliseconds. */
+  public void loseKafkaFor(long millis) {
+    process.ifPresent(running -> {
+      running.loseKafka(true);
+      clock.after(millis, () -> running.loseKafka(false));
+    });
+  }
+
   /** Whatever befell it is over: the service runs, reaches everything and has the right time. */
   public void recover() {
     clock.goAheadBy(0);
     start();
     process.ifPresent(running -> {
       running.cutOff(false);
+      running.loseKafka(false);
       running.goOn();
     });
   }

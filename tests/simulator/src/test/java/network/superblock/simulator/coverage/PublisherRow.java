@@ -20,6 +20,7 @@ public enum PublisherRow {
 
   P3_MISMATCH,
   P3_CANDIDATE_REJECTED,
+  T1_PRE_COMMIT,
   P4_RELEASE,
   P5_TIMEOUT,
   P7_CUT_OFF,
@@ -45,6 +46,7 @@ public enum PublisherRow {
 
       case SlotRecord.StartSc _ -> List.of(P2_START_XT);
       case SlotRecord.Decided decided -> List.of(of(decided.decision()));
+      case SlotRecord.PreCommit _ -> List.of(T1_PRE_COMMIT);
       case SlotRecord.VoteReleased _ -> List.of(P4_RELEASE);
       case SlotRecord.RequestSeal _ -> List.of(P7_SEAL);
       case SlotRecord.XtsOverdue _ -> List.of(XTS_OVERDUE);

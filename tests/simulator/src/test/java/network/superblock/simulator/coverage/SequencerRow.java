@@ -3,12 +3,14 @@ package network.superblock.simulator.coverage;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.PreCommitResponse;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.partner.TerminationResponse;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.VoteRefusal.Cause;
@@ -50,6 +52,14 @@ public enum SequencerRow {
   Q8_DECIDED_AFTER_ALL,
   Q9_REJECTED,
 
+  T3_ACK,
+  T4_PROMISE,
+  T5_COMMIT,
+  T5_ABORT,
+  T5_UNKNOWN,
+  T6_COMMIT,
+  T6_ABORT,
+  PRE_ABORT,
   SUBMISSION,
   REPLACED_BY_ANOTHER_PROCESS;
 
@@ -109,7 +119,14 @@ public enum SequencerRow {
       case SequencerEffect.Report(SequencerAlert.Replaced _) ->
           List.of(REPLACED_BY_ANOTHER_PROCESS);
       case SequencerEffect.Report(SequencerAlert.BlockRejected _) -> List.of(Q9_REJECTED);
+      case SequencerEffect.CallPartner _ -> List.of(T4_PROMISE);
+      case SequencerEffect.RespondToPartner(_, TerminationResponse.Commit _) -> List.of(T5_COMMIT);
+      case SequencerEffect.RespondToPartner(_, TerminationResponse.Abort _) -> List.of(T5_ABORT);
+      case SequencerEffect.RespondToPartner(_, TerminationResponse.Unknown _) ->
+          List.of(T5_UNKNOWN);
+      case SequencerEffect.Terminated it -> List.of(it.isCommit() ? T6_COMMIT : T6_ABORT);
       case SequencerEffect.Report _,
+          SequencerEffect.WriteTerminationNote _,
           SequencerEffect.IssueCommand _,
           SequencerEffect.Claim _,
           SequencerEffect.ReturnPayload _,
@@ -126,6 +143,8 @@ public enum SequencerRow {
     return switch (message) {
       case BlockRequest _ -> List.of(Q1_FETCH_BLOCK);
 
+      case PreCommitResponse.Ack _ -> List.of(T3_ACK);
+      case PreCommitResponse.PreAbort _ -> List.of(PRE_ABORT);
       case VoteWithdrawn _ -> List.of(Q7_WITHDRAW);
       case Vote vote ->
           switch (vote.ballot()) {

@@ -24,6 +24,10 @@ import network.superblock.simulator.ethereum.State.Account;
 final class BlockExecution {
 
   private static final long GAS_LIMIT = 7_000_000;
+
+  /** A block has this much gas beyond the share of its xTs. */
+  private static final long GAS_OF_MEMPOOL = 1_000_000;
+
   static final long BEGIN_GAS = 60_000;
   private static final long MESSAGE_GAS = 20_000;
   static final Address COUNTER = Mailbox.address(0xcc);
@@ -58,6 +62,7 @@ final class BlockExecution {
   private final List<ContractLog> logs = new ArrayList<>();
   private State state;
   private long gas;
+  private long gasLimit = GAS_LIMIT;
   private int legs;
   private boolean hasLied;
 
@@ -93,7 +98,7 @@ final class BlockExecution {
       return Optional.of(new VoteRefusal(Cause.INVALID_TRANSACTION, "insufficient funds"));
     }
     // The limit stands for the share of xTs in a block, which a planning node does not enforce.
-    if (mode != Mode.PLAN && gas + transaction.gas() > GAS_LIMIT) {
+    if (mode != Mode.PLAN && gas + transaction.gas() > gasLimit) {
       return Optional.of(new VoteRefusal(Cause.BLOCK_FULL, ""));
     }
     return Optional.empty();
@@ -105,6 +110,9 @@ final class BlockExecution {
     var account = state.account(sender);
     state = state.with(sender, new Account(account.nonce() + 1, account.tokens()));
     gas += transaction.gasUsed();
+    if (transaction.call() instanceof Call.End) {
+      gasLimit = GAS_LIMIT + GAS_OF_MEMPOOL;
+    }
     transactions.add(raw);
     var before = state;
     mailbox.startTransaction();

@@ -227,11 +227,6 @@ public final class ExecutionClient {
     var number = command.attributes().number();
     var first = blocks.of(command.first().hash());
     var execution = new BlockExecution(chain, number, head.after(), mode);
-    if (command.around() instanceof ClientCommand.Around.After(var block)) {
-      for (var raw : blocks.of(block.hash()).transactions()) {
-        execution.run(raw, transactions.read(raw));
-      }
-    }
     var legs = RecordedLeg.of(first, transactions);
     var xts = new ArrayList<ExecutedXt>();
     for (var xt : command.xts()) {
@@ -246,12 +241,10 @@ public final class ExecutionClient {
     if (!xts.isEmpty()) {
       call(execution, new Call.End());
     }
-    if (command.around() instanceof ClientCommand.Around.OldPools(var later)) {
-      RecordedLeg.poolOf(first, transactions).forEach(raw -> takes(execution, raw));
-      for (var block : later) {
-        RecordedLeg.poolOf(blocks.of(block.hash()), transactions)
-            .forEach(raw -> takes(execution, raw));
-      }
+    RecordedLeg.poolOf(first, transactions).forEach(raw -> takes(execution, raw));
+    for (var block : command.later()) {
+      RecordedLeg.poolOf(blocks.of(block.hash()), transactions)
+          .forEach(raw -> takes(execution, raw));
     }
     return new CommandResponse.Built(seal(command.attributes(), execution, xts).built(), List.of());
   }

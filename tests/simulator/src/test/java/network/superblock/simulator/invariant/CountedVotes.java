@@ -50,6 +50,9 @@ final class CountedVotes extends Invariant {
     if (record instanceof Decided(var instance, var ids, Commit(var counted))) {
       requireVotes(instance, ids.getFirst(), counted);
     }
+    if (record instanceof SlotRecord.PreCommit pre) {
+      requireVotes(pre.instance(), pre.xts().getFirst(), pre.commit().votes());
+    }
   }
 
   @Override

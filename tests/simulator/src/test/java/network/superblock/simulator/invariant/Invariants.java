@@ -59,6 +59,7 @@ public final class Invariants {
             List.of(
                 decisions,
                 new CountedVotes(),
+                new EarlyOutcomes(),
                 committed,
                 new VotedLegs(blocks),
                 new TrueMessages(blocks),

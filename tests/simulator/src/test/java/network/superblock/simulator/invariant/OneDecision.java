@@ -49,7 +49,10 @@ final class OneDecision extends Invariant {
       }
     }
     if (record instanceof Opens opens) {
-      require(running.isEmpty(), () -> opens.slot() + " opens while " + running + " run");
+      var undecided = opens.opening().ledger().undecided().keySet();
+      require(
+          running.keySet().equals(undecided),
+          () -> opens.slot() + " opens while " + running + " run");
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
@@ -34,6 +35,7 @@ final class OpChains extends Invariant {
   private final Map<ChainId, List<XtId>> committed = new HashMap<>();
   private final Map<ChainId, Set<XtId>> broken = new HashMap<>();
   private final Map<ChainId, ExecutedBlock> heads = new HashMap<>();
+  private final Set<InstanceId> preCommitted = new HashSet<>();
   private final Set<Hash32> accepted = new HashSet<>();
   private final Set<ChainPair> brokenPairs = new HashSet<>();
 
@@ -76,11 +78,23 @@ final class OpChains extends Invariant {
           Collections.disjoint(suspended, ChainPair.among(chains)),
           () -> start.instance() + " starts for a suspended pair");
     }
-    if (record instanceof SlotRecord.Decided decided && decided.decision().isCommit()) {
-      for (var chain : participants.getOrDefault(decided.instance(), Set.of())) {
-        committed.computeIfAbsent(chain, _ -> new ArrayList<>()).addAll(decided.xts());
+    // A rollup may execute a pre-committed xT, and starts no other until the decision.
+    if (record instanceof SlotRecord.PreCommit pre && preCommitted.add(pre.instance())) {
+      listsOf(pre.instance()).forEach(it -> it.addAll(pre.xts()));
+    }
+    if (record instanceof SlotRecord.Decided end) {
+      if (preCommitted.remove(end.instance())) {
+        listsOf(end.instance()).forEach(it -> it.removeAll(end.xts()));
+      }
+      if (end.decision().isCommit()) {
+        listsOf(end.instance()).forEach(it -> it.addAll(end.xts()));
       }
     }
+  }
+
+  private Stream<List<XtId>> listsOf(InstanceId instance) {
+    return participants.getOrDefault(instance, Set.of()).stream()
+        .map(chain -> committed.computeIfAbsent(chain, _ -> new ArrayList<>()));
   }
 
   @Override

@@ -27,7 +27,7 @@ final class VotedLegs extends Invariant {
 
   @Override
   void recorded(SlotRecord record) {
-    if (record instanceof SlotRecord.StartSc(_, var bundle)) {
+    if (record instanceof SlotRecord.StartSc(_, var bundle, _)) {
       bundle.ids().forEach(xt -> participants.put(xt, bundle.chains()));
     }
   }

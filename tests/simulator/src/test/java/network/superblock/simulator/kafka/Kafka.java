@@ -52,7 +52,7 @@ public final class Kafka {
   }
 
   boolean isReachedBy(RunningProcess process) {
-    return outages == 0 && !process.isCutOff();
+    return outages == 0 && !process.hasLostKafka();
   }
 
   /** How long the next record travels, in milliseconds. */

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.sequencer.domain.Sequencer;
@@ -52,8 +51,6 @@ public final class EngineProxy {
   private final RunningProcess process;
   private final OpMember member;
   private final Blocks blocks;
-  private final Optional<Duration> maxBlockDelay;
-  private final Consumer<Hash32> holdEnded;
   private final Map<Long, Request> open = new TreeMap<>();
   private final Map<BlockRef, Instant> firstAsked = new HashMap<>();
   private RestartNote note;
@@ -64,20 +61,10 @@ public final class EngineProxy {
   private long requests;
   private boolean mayWait;
 
-  /**
-   * Tells {@code holdEnded} the parent of each block that has waited for max-block-delay in vain.
-   */
-  EngineProxy(
-      RunningProcess process,
-      OpMember member,
-      Blocks blocks,
-      Optional<Duration> maxBlockDelay,
-      Consumer<Hash32> holdEnded) {
+  EngineProxy(RunningProcess process, OpMember member, Blocks blocks) {
     this.process = process;
     this.member = member;
     this.blocks = blocks;
-    this.maxBlockDelay = maxBlockDelay;
-    this.holdEnded = holdEnded;
     this.note = member.note();
   }
 
@@ -110,9 +97,6 @@ public final class EngineProxy {
     if (request == null) {
       throw new Violation("each getPayload gets one response", effect.toString());
     }
-    if (maxBlockDelay.filter(limit -> hasHeld(request.job().parent(), limit)).isPresent()) {
-      holdEnded.accept(request.job().parent().hash());
-    }
     reply(
         request,
         switch (effect.response()) {
@@ -139,13 +123,12 @@ public final class EngineProxy {
 
   /**
    * Returns whether it has started without a closed note or with a call of the coordinator in the
-   * mempool, or has taken the lead, and has made no block yet. Without a limit it may also wait for
-   * the response to a vote.
+   * mempool, or has taken the lead, and has made no block yet. It may also wait for the response to
+   * a vote.
    */
   boolean mayWait() {
     return mayWait
-        || (maxBlockDelay.isEmpty()
-            && choice.filter(it -> hasHeld(it.head().ref(), Duration.ofSeconds(1))).isPresent());
+        || choice.filter(it -> hasHeld(it.head().ref(), Duration.ofSeconds(1))).isPresent();
   }
 
   void forkChoice(ExecutedBlock head, ExecutedBlock finalized, Optional<BlockAttributes> job) {

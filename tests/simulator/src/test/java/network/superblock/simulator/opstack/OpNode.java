@@ -69,7 +69,6 @@ public final class OpNode {
   private ExecutedBlock head;
   private ExecutedBlock finalized;
   private long bypassUntil;
-  private OpRules rules = OpRules.DEFAULT;
   private Duration l1Depth = OpRules.DEFAULT.minL1Depth();
 
   /** Counts L1's reorgs and op-node's crashes. Each gives the later blocks other attributes. */
@@ -93,16 +92,6 @@ public final class OpNode {
     next(0, this::startJob);
   }
 
-  /** The operator sets max-block-delay to three seconds. Call it before a sequencer starts. */
-  public void limitBlockDelay() {
-    rules = rules.withMaxBlockDelay(LONGEST_DELAY);
-  }
-
-  /** Returns the settings of this rollup's sequencers. */
-  public OpRules rules() {
-    return rules;
-  }
-
   /** Adds a machine. The first one leads, and its operator has just switched the mode on. */
   public OpMember addMember(ClientConnection connection) {
     var note = members.isEmpty() ? new RestartNote(false, List.of(head.hash())) : RestartNote.OPEN;
@@ -112,7 +101,7 @@ public final class OpNode {
 
   /** From now on this process responds at the member's port. */
   public EngineProxy connect(OpMember member, RunningProcess process) {
-    var port = new EngineProxy(process, member, blocks, rules.maxBlockDelay(), exposed::add);
+    var port = new EngineProxy(process, member, blocks);
     member.listen(port);
     return port;
   }
@@ -134,6 +123,11 @@ public final class OpNode {
   /** Returns whether an event of "What can still break an xT" has hit the block on this parent. */
   public boolean isExposed(Hash32 parent) {
     return exposed.contains(parent);
+  }
+
+  /** A partner's lie may take the next block from the xTs that were voted on for it. */
+  public void exposeNextBlock() {
+    exposed.add(head.hash());
   }
 
   /** op-conductor gives the lead to the next member. */

@@ -245,7 +245,7 @@ final class MemoryQueueStore implements QueueTables {
             .with(finality.values());
     openSlot = batch.openedSlot().orElse(openSlot);
     suspended = batch.openedSlot().map(_ -> batch.suspended()).orElse(suspended);
-    if (message instanceof SlotRecord.StartSc(var instance, _)) {
+    if (message instanceof SlotRecord.StartSc(var instance, _, _)) {
       openSlot = new OpenSlot(openSlot.slot(), openSlot.chains(), instance.sequence().next());
     }
     var changes = save(update.on(batch));

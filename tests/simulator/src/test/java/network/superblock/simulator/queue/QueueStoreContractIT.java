@@ -286,7 +286,8 @@ class QueueStoreContractIT {
               empty.unsettled(),
               empty.rollBacks(),
               pairs,
-              empty.commits());
+              empty.commits(),
+              new TreeMap<>());
       apply(
           new SlotRecord.StartSlot(
               new SlotOpening(

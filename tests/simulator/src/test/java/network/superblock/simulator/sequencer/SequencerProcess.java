@@ -1,13 +1,18 @@
 package network.superblock.simulator.sequencer;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.block.BlockAttributes;
@@ -18,18 +23,22 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PreCommitResponse;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.partner.TerminationRequest;
+import network.superblock.protocol.message.partner.TerminationResponse;
 import network.superblock.sequencer.domain.Sequencer;
 import network.superblock.sequencer.domain.api.OwnTopic;
 import network.superblock.sequencer.domain.api.RecentHeads;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerEffect;
 import network.superblock.sequencer.domain.api.SequencerInput;
+import network.superblock.sequencer.domain.api.TerminationNote;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.standalone.BlockClock;
 import network.superblock.sequencer.domain.standalone.OwnHeads;
@@ -58,6 +67,9 @@ public final class SequencerProcess {
   private final BlockClock blockClock;
   private final ClientConnection client;
   private final AtomicReference<RecentHeads> file;
+  private final AtomicReference<TerminationNote> note;
+  private final PartnerLinks partners;
+  private final Map<Long, Consumer<TerminationResponse>> callers = new HashMap<>();
   private final Journal journal;
   private final OwnHeads own;
 
@@ -70,6 +82,7 @@ public final class SequencerProcess {
   private final Runnable replaced;
   private Optional<Runnable> drained = Optional.empty();
   private long plans;
+  private long calls;
   private int unread = 1;
 
   /**
@@ -94,6 +107,8 @@ public final class SequencerProcess {
       Optional<EngineProxy> proxy,
       ClientConnection client,
       AtomicReference<RecentHeads> file,
+      AtomicReference<TerminationNote> note,
+      PartnerLinks partners,
       Journal journal,
       ExecutedBlock head) {
     this.process = process;
@@ -104,6 +119,8 @@ public final class SequencerProcess {
     this.blockClock = blockClock;
     this.client = client;
     this.file = file;
+    this.note = note;
+    this.partners = partners;
     this.journal = journal;
     this.own = new OwnHeads(head.ref(), journal.entries());
     this.sequencer = sequencer;
@@ -118,6 +135,12 @@ public final class SequencerProcess {
   public void drain(Runnable done) {
     drained = Optional.of(done);
     on(new SequencerInput.Stopping());
+  }
+
+  /** Serves a partner's call. */
+  public void serve(TerminationRequest request, Consumer<TerminationResponse> caller) {
+    callers.put(++calls, caller);
+    on(new SequencerInput.PartnerCalled(calls, request));
   }
 
   private void readTopics() {
@@ -257,7 +280,16 @@ public final class SequencerProcess {
       case SequencerEffect.HeadMoved(var head, var timestamp) ->
           plan(blockClock.after(head, timestamp, process.now()));
       case SequencerEffect.Report(SequencerAlert.Replaced _) -> replaced.run();
-      case SequencerEffect.FellBack _, SequencerEffect.CutDown _ -> {}
+      case SequencerEffect.WriteTerminationNote(var next) -> note.set(next);
+      case SequencerEffect.CallPartner(var partner, var request) ->
+          partners.call(
+              process,
+              partner,
+              request,
+              it -> on(new SequencerInput.PartnerResponded(request.promise().instance(), it)));
+      case SequencerEffect.RespondToPartner(var request, var response) ->
+          requireNonNull(callers.remove(request)).accept(response);
+      case SequencerEffect.FellBack _, SequencerEffect.CutDown _, SequencerEffect.Terminated _ -> {}
       case SequencerEffect.WriteNote(var isOpen) -> proxy.orElseThrow().writeNote(isOpen);
       case SequencerEffect.ReturnPayload response -> proxy.orElseThrow().respond(response);
       case SequencerEffect.Report _ -> {}
@@ -290,7 +322,7 @@ public final class SequencerProcess {
   private void send(Term term, ProtocolMessage message) {
     var partition =
         switch (message) {
-          case Vote _, VoteWithdrawn _ -> topics.votes().of(chain);
+          case Vote _, VoteWithdrawn _, PreCommitResponse _ -> topics.votes().of(chain);
           case L2Block _, CandidateBlock _, BlockRequest _, RewindReport _, FinalityReport _ ->
               topics.blocks().of(chain);
 

@@ -25,6 +25,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
@@ -103,7 +104,7 @@ final class DishonestPublisher {
     topics
         .slot()
         .watch(entry -> {
-          if (entry.record() instanceof StartSc(var instance, var bundle)) {
+          if (entry.record() instanceof StartSc(var instance, var bundle, _)) {
             bundles.put(instance, bundle);
           }
         });
@@ -190,10 +191,15 @@ final class DishonestPublisher {
           List.of(
               new SlotRecordRead(
                   new Decided(instance, xts, Decision.abort(new AbortReason.CutOff()))));
-      case SlotRecordRead(StartSc(var instance, var bundle))
+      case SlotRecordRead(SlotRecord.PreCommit record) when tells(Lie.SPLIT) ->
+          List.of(
+              new SlotRecordRead(
+                  new Decided(
+                      record.instance(), record.xts(), Decision.abort(new AbortReason.CutOff()))));
+      case SlotRecordRead(StartSc(var instance, var bundle, _))
           when bundle.size() > 1 && tells(Lie.OTHER_BUNDLE) ->
           List.of(new SlotRecordRead(new StartSc(instance, firstOf(bundle))));
-      case SlotRecordRead(StartSc(var instance, var bundle)) when tells(Lie.OTHER_PLAN) -> {
+      case SlotRecordRead(StartSc(var instance, var bundle, _)) when tells(Lie.OTHER_PLAN) -> {
         forged.add(instance);
         var forgery = dice.pick(List.of(PlanForgery.values()));
         var other = forgery.applyTo(bundle, _ -> true, world.stage().transactions());
@@ -301,7 +307,8 @@ final class DishonestPublisher {
                     new CommittedBundle(commit.xts(), new TreeSet<>(proof.votes().keySet())))),
             RollBacks.NONE,
             new TreeMap<>(),
-            new TreeMap<>(Map.of(instance, proof)));
+            new TreeMap<>(Map.of(instance, proof)),
+            new TreeMap<>());
     return List.of(opening(honest, block.chain(), head.ref(), ledger), new BlockFetched(block));
   }
 

@@ -63,6 +63,11 @@ class DishonestPublisherIT {
               }
 
               @Override
+              public boolean isLeaders(Hash32 statement, Bytes signature) {
+                return true;
+              }
+
+              @Override
               public boolean isHeadOf(ChainId chain, BlockRef block, HeadSignature head) {
                 return true;
               }

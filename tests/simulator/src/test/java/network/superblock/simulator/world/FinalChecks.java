@@ -60,6 +60,11 @@ final class FinalChecks {
         "an xT of the kind " + kind + " is " + status);
   }
 
+  boolean areLocalsMined() {
+    return world.rollups().stream()
+        .allMatch(it -> transactionsOf(it).containsAll(world.users().localsOf(it.chain())));
+  }
+
   private void requireLocals(Rollup rollup) {
     var held = transactionsOf(rollup);
     for (var local : world.users().localsOf(rollup.chain())) {

@@ -45,27 +45,6 @@ class OpNodeFaultsIT {
         s -> assertThat(s.status()).isInstanceOf(XtStatus.Finalized.class));
   }
 
-  /** The shortest outage ends within the hold, and the longest leads to a doubt. */
-  @ParameterizedTest
-  @ValueSource(ints = {1_200, 2_500, 7_000})
-  void withALimitALateDecisionPutsAnHonestXtOff(int outage) {
-    Scene.playOnOpStack(
-        outage,
-        s -> {
-          node(s).limitBlockDelay();
-          s.upon(
-              Decided.class::isInstance,
-              () -> {
-                s.rollup(A).sequencer().cutOffFor(outage);
-                s.request().transactionsOn(A).forEach(s.rollup(A).client()::offer);
-              });
-        },
-        s -> {
-          assertWhole(s);
-          assertThat(isInBlockOfVote(s)).isEqualTo(outage < 3_000);
-        });
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {60, 1_200, 4_000})
   void aNewProcessKnowsWhatIsOwed(int downtime) {

@@ -44,6 +44,12 @@ class RowCoverageIT {
 
   private static final int SEEDS = 1_000;
 
+  private static final int OP_SEEDS = 60;
+
+  /** These rows need an OP Stack rollup. */
+  private static final Set<SequencerRow> TERMINATION =
+      EnumSet.range(SequencerRow.T3_ACK, SequencerRow.PRE_ABORT);
+
   private final Coverage coverage = new Coverage();
   private final Parts watched = coverage.of(Parts.SOUND);
 
@@ -52,16 +58,28 @@ class RowCoverageIT {
   void randomHistoriesTakeEveryRowThatHasNoScene() {
     LongStream.rangeClosed(1, SEEDS).forEach(seed -> Simulation.run(seed, watched));
 
-    var rareOfPublisher = EnumSet.of(PublisherRow.XTS_OVERDUE, PublisherRow.P3_MISMATCH);
+    var rareOfPublisher =
+        EnumSet.of(PublisherRow.XTS_OVERDUE, PublisherRow.P3_MISMATCH, PublisherRow.T1_PRE_COMMIT);
     var rareOfSequencer =
         EnumSet.of(
             SequencerRow.Q1_FETCH_BLOCK,
             SequencerRow.Q8_DECIDED_AFTER_ALL,
             SequencerRow.REPLACED_BY_ANOTHER_PROCESS);
+    rareOfSequencer.addAll(TERMINATION);
     assertThat(coverage.publisherRows().keySet())
         .containsAll(EnumSet.complementOf(rareOfPublisher));
     assertThat(coverage.sequencerRows().keySet())
         .containsAll(EnumSet.complementOf(rareOfSequencer));
+  }
+
+  @Test
+  @Tag("acceptance")
+  void randomHistoriesWithOpRollupsTakeEveryRowOfTermination() {
+    LongStream.rangeClosed(1, OP_SEEDS)
+        .forEach(seed -> Simulation.runOnOpStack(seed, watched, Optional.empty()));
+
+    assertThat(coverage.publisherRows()).containsKey(PublisherRow.T1_PRE_COMMIT);
+    assertThat(coverage.sequencerRows().keySet()).containsAll(TERMINATION);
   }
 
   @Test
@@ -138,7 +156,7 @@ class RowCoverageIT {
     return SequencerBrain.changed(
         sequencer,
         input -> {
-          if (input instanceof SlotRecordRead(StartSc(var instance, var bundle))
+          if (input instanceof SlotRecordRead(StartSc(var instance, var bundle, _))
               && chosen.contains(bundle.firstId())) {
             plans.put(instance, bundle.planHash());
             return new SlotRecordRead(new StartSc(instance, withOtherInbox(bundle)));

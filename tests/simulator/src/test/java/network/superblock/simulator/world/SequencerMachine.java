@@ -7,13 +7,16 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import network.superblock.sequencer.domain.Sequencer;
 import network.superblock.sequencer.domain.api.RecentHeads;
+import network.superblock.sequencer.domain.api.TerminationNote;
 import network.superblock.sequencer.domain.standalone.OwnHeads;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.ethereum.ClientConnection;
 import network.superblock.simulator.ethereum.ExecutedBlock;
 import network.superblock.simulator.opstack.EngineProxy;
 import network.superblock.simulator.opstack.OpMember;
+import network.superblock.simulator.opstack.OpNode;
 import network.superblock.simulator.sequencer.Journal;
+import network.superblock.simulator.sequencer.PartnerLinks;
 import network.superblock.simulator.sequencer.SequencerProcess;
 
 /**
@@ -32,6 +35,7 @@ final class SequencerMachine {
   private final ClientConnection connection;
   private final Optional<OpMember> member;
   private final AtomicReference<RecentHeads> heads = new AtomicReference<>(RecentHeads.NONE);
+  private final AtomicReference<TerminationNote> note = new AtomicReference<>(TerminationNote.NONE);
   private final Journal journal;
   private int starts;
 
@@ -129,7 +133,13 @@ final class SequencerMachine {
     var stage = world.stage();
     var chain = rollup.chain();
     var sequencer =
-        new Sequencer(world.rulesOf(rollup), head.ref(), head.timestamp(), sent, journal.entries());
+        new Sequencer(
+            world.rulesOf(rollup),
+            head.ref(),
+            head.timestamp(),
+            sent,
+            journal.entries(),
+            requireNonNull(note.get()));
     var run =
         new SequencerProcess(
             threads,
@@ -144,8 +154,16 @@ final class SequencerMachine {
             port,
             connection,
             heads,
+            note,
+            world.partners(),
             journal,
             head);
+    world
+        .partners()
+        .listen(
+            chain,
+            new PartnerLinks.Endpoint(threads, run::serve),
+            () -> member.equals(rollup.node().map(OpNode::leader)));
     var timeout = stage.rules().schedule().scpTimer().plus(rollup.blockClock().blockTime());
     process.onShutdown(done -> {
       process.after(timeout.toMillis(), done);

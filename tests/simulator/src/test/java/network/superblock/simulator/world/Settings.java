@@ -2,6 +2,7 @@ package network.superblock.simulator.world;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.slot.domain.scheduling.SlotRules;
 import network.superblock.xtqueue.domain.scheduler.OfferRules;
@@ -54,6 +55,7 @@ record Settings(
 
         /* maxUnsettled= */ 1_000,
         /* settleAfter= */ Duration.ofSeconds(12),
-        /* maxMissedSeals= */ 4);
+        /* maxMissedSeals= */ 4,
+        /* ruling= */ Optional.empty());
   }
 }

@@ -27,6 +27,7 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.planning.AnnouncedBlock;
 import network.superblock.sequencer.domain.Sequencer;
+import network.superblock.sequencer.domain.api.OpRules;
 import network.superblock.sequencer.domain.api.SequencerRules;
 import network.superblock.sequencer.domain.api.SequencerSignatures;
 import network.superblock.sequencer.domain.standalone.BlockClock;
@@ -51,6 +52,7 @@ import network.superblock.simulator.opstack.OpNode;
 import network.superblock.simulator.publisher.PublisherReplica;
 import network.superblock.simulator.queue.XtQueue;
 import network.superblock.simulator.sequencer.Journal;
+import network.superblock.simulator.sequencer.PartnerLinks;
 import network.superblock.simulator.sequencer.SequencerBrain;
 import network.superblock.simulator.settlement.L1;
 import network.superblock.simulator.settlement.SuperblockPublisher;
@@ -98,6 +100,7 @@ public final class World {
   private final Accidents accidents;
   private final Liars liars;
   private final SequencerSignatures signatures;
+  private final PartnerLinks partners;
   private Optional<DishonestPublisher> dishonest = Optional.empty();
   private final OpStatuses opStatuses;
   private final List<Consumer<ExecutedBlock>> adoptionWatchers = new ArrayList<>();
@@ -115,7 +118,10 @@ public final class World {
     this.parts = parts;
     this.dice = new Dice(plan.seed() + 1);
     this.stage = stageOf(plan, settings, dice);
-    this.signatures = parts.signatures().apply(new SimulatedSignatures(stage.topics()));
+    var signed = new SimulatedSignatures(stage.topics());
+    this.signatures = parts.signatures().apply(signed);
+    this.partners =
+        new PartnerLinks(stage.clock(), new Dice(-plan.seed()), signed, plan.isQuiet() ? 0 : 0.05);
     this.invariants =
         new Invariants(
             stage.topics(),
@@ -163,6 +169,7 @@ public final class World {
     if (plan.opRollups() > 0 && !plan.isQuiet() && dishonest.isEmpty()) {
       new GreedyUsers(this).beBusyUntil(faulty, dice.split());
       new OpRestarts(this, dice.split()).aimAtVotes();
+      new InstanceOutages(this, dice.split()).aimAtInstances();
     }
     services().forEach(Service::start);
     rollups.forEach(rollup -> rollup.node().ifPresent(OpNode::start));
@@ -192,8 +199,9 @@ public final class World {
     var last = new Slot((long) plan.faultySlots() + plan.calmSlots());
     start();
     long events = 0;
-    // xTs that time out may need more slots. So may lost ones, which return block by block.
-    for (var extra = 0; extra == 0 || (extra <= MOST_EXTRA_SLOTS && hasOpenXts()); extra++) {
+    // xTs that time out may need more slots. So may lost ones, which return block by block
+    // and keep the mempool waiting.
+    for (var extra = 0; extra == 0 || (extra <= MOST_EXTRA_SLOTS && hasOpenWork()); extra++) {
       while (stage.clock().runNext(schedule.endOf(last))) {
         if (++events > MOST_EVENTS) {
           throw new IllegalStateException("the history does not end");
@@ -223,11 +231,12 @@ public final class World {
     stage.clock().after(millis, blockStore.misjudge(chain));
   }
 
-  private boolean hasOpenXts() {
+  private boolean hasOpenWork() {
     if (dishonest.isPresent()) {
       return false;
     }
     return invariants.isAnyRestoring()
+        || !new FinalChecks(this).areLocalsMined()
         || xts.statuses().entrySet().stream()
             .anyMatch(xt -> !FinalChecks.hasEnded(xt.getValue()) && !users.isShutOut(xt.getKey()));
   }
@@ -286,6 +295,7 @@ public final class World {
     isCalm = true;
     stage.kafka().become(Weather.CALM);
     liars.repent();
+    partners.recover();
     services().forEach(Service::recover);
     connections.forEach(ClientConnection::recover);
     planningNodes.values().forEach(PlanningNode::recover);
@@ -308,7 +318,7 @@ public final class World {
     stage.clock().after(SECOND, this::mineL1);
   }
 
-  private void rollBack() {
+  void rollBack() {
     var head = l1.head().value();
     if (head == 0) {
       return;
@@ -372,7 +382,6 @@ public final class World {
             .filter(_ -> isOpStack(chain))
             .map(_ -> new OpNode(stage.clock(), dice.split(), client, stage.blocks(), blockTime));
     node.ifPresent(it -> invariants.follow(chain, it));
-    node.filter(_ -> plan.limitsBlockDelay()).ifPresent(OpNode::limitBlockDelay);
     var planningNode =
         new PlanningNode(
             chain,
@@ -439,7 +448,7 @@ public final class World {
         true,
         parts.bindings().apply(stage.transactions()),
         signatures,
-        rollup.node().map(OpNode::rules));
+        rollup.node().map(_ -> OpRules.DEFAULT));
   }
 
   SequencerBrain brainOf(ChainId chain, Sequencer sequencer) {
@@ -574,6 +583,10 @@ public final class World {
 
   XtQueue xts() {
     return xts;
+  }
+
+  PartnerLinks partners() {
+    return partners;
   }
 
   Liars liars() {

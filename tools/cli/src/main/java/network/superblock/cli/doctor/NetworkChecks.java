@@ -18,6 +18,7 @@ import network.superblock.cli.command.Finding;
 import network.superblock.cli.command.NamedService;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.command.UnreachableException;
+import network.superblock.cli.rollup.RollupChecks;
 import network.superblock.client.ActuatorApi;
 import network.superblock.client.ApiException;
 import network.superblock.clients.execution.opstack.OpVersions;
@@ -299,13 +300,10 @@ final class NetworkChecks {
     if (age != null) {
       findings.add(Finding.good(subject, "its last block is %s s old".formatted(age)));
     }
-    var limit = details.get("maxBlockDelayMs");
-    if (limit != null) {
-      findings.add(
-          Finding.warning(
-              subject,
-              "waits only %s ms for a decision, so an outage can break its xTs".formatted(limit),
-              "its partners bear that risk; ask its operator to remove max-block-delay"));
+    if (!details.isEmpty()) {
+      findings.addAll(
+          RollupChecks.partners(
+              subject, () -> sequencer.callActuator(it -> it.health("partners"))));
     }
     var fork = details.get("forkWarning");
     if (fork != null) {

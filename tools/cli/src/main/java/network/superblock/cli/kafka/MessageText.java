@@ -15,11 +15,13 @@ import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PreCommitResponse;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -65,6 +67,11 @@ final class MessageText {
           "slot %s   %s may vote again on instance %s".formatted(m.slot(), m.chain(), m.instance());
       case XtsOverdue m ->
           "chain %s has overdue xTs, so its partners settle without it".formatted(m.chain());
+      case SlotRecord.PreCommit m ->
+          "slot %s   %s will commit on the first ack".formatted(m.slot(), xts(m.xts()));
+      case PreCommitResponse.Ack m -> "chain %s acks instance %s".formatted(m.from(), m.instance());
+      case PreCommitResponse.PreAbort m ->
+          "chain %s pre-aborts instance %s".formatted(m.from(), m.instance());
       case Decided m -> "slot %s   %s %s".formatted(m.slot(), xts(m.xts()), decision(m));
       case RequestSeal m -> "slot %s seals %s".formatted(m.slot(), xts(m.includedXts()));
       case SlotClosed m -> "slot %s closes: %s".formatted(m.slot(), outcome(m));

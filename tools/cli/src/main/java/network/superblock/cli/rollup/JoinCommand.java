@@ -175,14 +175,16 @@ final class JoinCommand implements Callable<Integer> {
     if (opNode == null || sequencer == null) {
       throw new RefusedException("this is an OP Stack chain, so give --op-node and --sequencer");
     }
-    var mode =
-        new NamedService("the sequencer", sequencer, apiKey.read(), "--sequencer")
-            .call(client -> client.sequencer().mode());
+    var service = new NamedService("the sequencer", sequencer, apiKey.read(), "--sequencer");
+    var mode = service.call(client -> client.sequencer().mode());
     var node = new NodeClient("op-node", "--op-node", opNode);
     var findings =
         new ArrayList<>(
             RollupChecks.opStack(
                 chain, node, rollup, l1.node(), mode, Optional.ofNullable(unsafeInterval)));
+    findings.addAll(
+        RollupChecks.partners(
+            "sequencer", () -> service.call(it -> it.actuator().health("partners"))));
     OpVersions.warnings(node::call, rollup::call)
         .forEach(it -> findings.add(Finding.warning("version:", it, OpVersions.REMEDY)));
     return findings;

@@ -4,8 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import network.superblock.api.network.HealthReport;
 import network.superblock.api.sequencer.ModeReport;
 import network.superblock.cli.command.Finding;
+import network.superblock.cli.command.RefusedException;
 import network.superblock.contracts.OpStackContracts;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
@@ -17,7 +21,7 @@ import network.superblock.protocol.block.BlockLimits;
 import tools.jackson.databind.JsonNode;
 
 /** Read-only checks that a rollup's nodes are configured as the sequencer requires. */
-final class RollupChecks {
+public final class RollupChecks {
 
   /** The sequencer's default limit on how far the safe head may lag behind the unsafe head. */
   private static final Duration LONGEST_SAFE_LAG = Duration.ofMinutes(30);
@@ -118,8 +122,7 @@ final class RollupChecks {
             "Set its block-time to " + blockTime + "s, as op-node has it."));
     if (unsafeInterval.isPresent() || hasConductor(opNode)) {
       findings.add(peers(client));
-      parse(mode.maxBlockDelay())
-          .ifPresent(limit -> findings.add(conductor(blockTime, limit, unsafeInterval)));
+      unsafeInterval.ifPresent(interval -> findings.add(conductor(blockTime, interval)));
     }
     return findings;
   }
@@ -163,34 +166,41 @@ final class RollupChecks {
   }
 
   /**
-   * Checks that op-conductor will not fail over while a block waits for an xT's decision. The block
-   * time plus the longest wait (max-block-delay) must be below its unsafe-head interval.
+   * Checks that op-conductor will not fail over while two sequencers finish an xT without the
+   * publisher. That delays a block by up to a second and one block time.
    */
-  private static Finding conductor(
-      long blockTime, Duration limit, Optional<Integer> unsafeInterval) {
-    if (unsafeInterval.isEmpty()) {
-      return Finding.bad(
-          "op-conductor",
-          "is enabled, and max-block-delay is limited",
-          "Give its --healthcheck.unsafe-interval as --unsafe-interval.");
-    }
-    var slackSeconds = unsafeInterval.get() - blockTime;
+  private static Finding conductor(long blockTime, int unsafeInterval) {
+    var longestGap = 2 * blockTime + 1;
     return Finding.of(
-        limit.compareTo(Duration.ofSeconds(slackSeconds)) < 0,
+        unsafeInterval > longestGap,
         "op-conductor",
-        "lets a block be %d s late, and max-block-delay is %d ms"
-            .formatted(slackSeconds, limit.toMillis()),
-        "Raise its unsafe-interval or lower max-block-delay, or that limit has no effect.");
+        "fails over after %d s, and an outage of the publisher can part two blocks by %d s"
+            .formatted(unsafeInterval, longestGap),
+        "Raise its unsafe-interval, because a new leader makes no block until the publisher is back.");
   }
 
-  /** Parses a duration such as {@code 500ms}. Returns empty for {@code unlimited}. */
-  private static Optional<Duration> parse(String delay) {
-    if (delay.matches("\\d{1,9}ms")) {
-      return Optional.of(Duration.ofMillis(Long.parseLong(delay.replace("ms", ""))));
+  /**
+   * Warns of each rollup that an OP Stack rollup's sequencer cannot reach.
+   *
+   * @param health fetches the sequencer's health check {@code partners}
+   */
+  public static List<Finding> partners(String subject, Supplier<HealthReport> health) {
+    JsonNode unreachable;
+    try {
+      unreachable = health.get().details().get("unreachable");
+    } catch (RefusedException _) {
+      // A standalone rollup calls no partner, and has no such check.
+      return List.of();
     }
-    return delay.matches("\\d{1,9}[smh]")
-        ? Optional.of(Duration.parse("PT" + delay))
-        : Optional.empty();
+    return Stream.ofNullable(unreachable)
+        .flatMap(JsonNode::propertyStream)
+        .map(it ->
+            Finding.warning(
+                subject,
+                "cannot finish an xT with rollup %s without the publisher: %s"
+                    .formatted(it.getKey(), it.getValue().asString("")),
+                "open the way to its registered endpoint, or an outage of the publisher can stop the blocks"))
+        .toList();
   }
 
   /** Returns true if op-node runs under op-conductor, which requires op-node's admin API. */

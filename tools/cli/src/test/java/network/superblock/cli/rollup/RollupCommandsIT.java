@@ -405,27 +405,32 @@ class RollupCommandsIT {
     var _ = l2.call("anvil_setCode", "0x4200000000000000000000000000000000000015", "0x00");
     assertThat(join(ADMIN, "").err()).contains("give --op-node and --sequencer");
     var programs = " --op-node " + url() + " --sequencer " + url();
+    canned.put("/actuator/health/partners", "{'status':'UP','details':{'unreachable':{}}}");
     canned.put("admin_conductorEnabled", "true");
     canned.put("optimism_version", "'v1.19.2-'");
     canned.put("optimism_rollupConfig", "{'l2_chain_id':8,'block_time':2}");
     canned.put(
         "optimism_syncStatus", "{'unsafe_l2':{'timestamp':9000},'safe_l2':{'timestamp':10}}");
-    canned.put("/api/v1/sequencer/mode", mode(1, "unlimited", 0));
+    canned.put("/api/v1/sequencer/mode", mode(1, 0));
     assertThat(join(ADMIN, programs).lines()).filteredOn(line -> line.startsWith("BAD")).hasSize(6);
 
     canned.put("optimism_rollupConfig", "{'l2_chain_id':7,'block_time':2,'isthmus_time':0}");
     canned.put("optimism_syncStatus", syncStatus(0, 48));
-    canned.put("/api/v1/sequencer/mode", mode(2, "unlimited", 4));
+    canned.put("/api/v1/sequencer/mode", mode(2, 4));
     assertThat(join(ADMIN, programs).out())
         .doesNotContain("BAD")
         .contains("--kind OP_STACK", "WARN version: op-node reports the version 1.19.2")
         .contains("WARN client runs under op-conductor, and does not report its peers");
-    canned.put("/api/v1/sequencer/mode", mode(2, "3s", 4));
-    assertThat(join(ADMIN, programs).out()).contains("BAD  op-conductor", "--unsafe-interval");
     assertThat(join(ADMIN, programs + " --unsafe-interval 5").out()).contains("BAD  op-conductor");
     assertThat(join(ADMIN, programs + " --unsafe-interval 6").out())
         .doesNotContain("BAD")
         .contains("--kind OP_STACK");
+
+    canned.put(
+        "/actuator/health/partners",
+        "{'status':'UP','details':{'unreachable':{'8':'connection refused'}}}");
+    assertThat(join(ADMIN, programs).out())
+        .contains("WARN sequencer cannot finish an xT with rollup 8", "connection refused");
 
     canned.put("optimism_syncStatus", syncStatus(0, 36));
     assertThat(join(ADMIN, programs).out())
@@ -511,18 +516,11 @@ class RollupCommandsIT {
     assertThat(l2.height()).isEqualTo(height);
   }
 
-  private static String mode(long blockTime, String delay, long calls) {
+  private static String mode(long blockTime, long calls) {
     var times = List.of(new ModeReport.Times("other", calls, 1, 1, 1));
     return StubResponses.json(
         new ModeReport(
-            Mode.OFF,
-            Instant.EPOCH,
-            Optional.empty(),
-            delay,
-            blockTime,
-            48,
-            times,
-            Optional.empty()));
+            Mode.OFF, Instant.EPOCH, Optional.empty(), blockTime, 48, times, Optional.empty()));
   }
 
   private void theNetworkSees(boolean inSlot) {

@@ -21,6 +21,7 @@ import network.superblock.embedded.kafka.KafkaProcess;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.embedded.postgres.PostgresOptions;
+import network.superblock.ethereum.ChainId;
 
 /** Runs the devnet's embedded Kafka broker and Postgres server. */
 public final class EmbeddedStores {
@@ -104,12 +105,14 @@ public final class EmbeddedStores {
   }
 
   /**
-   * Simulates an outage in which sequencers can vote but receive no final commit or abort. That
-   * decision and all later records are delayed until {@code meanwhile} returns; aborts that lead to
-   * a retry do not start the outage. Needs a devnet with simulated Kafka latency.
+   * Simulates an outage in which a rollup's sequencers can vote, but read no pre-commit and no
+   * final decision. That record and all later ones are delayed until {@code meanwhile} returns;
+   * aborts that lead to a retry do not start the outage. Needs a devnet with simulated Kafka
+   * latency.
    */
-  public void withoutDecisions(Runnable meanwhile) {
-    link.orElseThrow().holding(FetchedDecisions::containsFinalDecision, meanwhile);
+  public void withoutDecisions(ChainId rollup, Runnable meanwhile) {
+    link.orElseThrow()
+        .holding("sequencer-" + rollup, FetchedDecisions::containsFinalDecision, meanwhile);
   }
 
   /** Stops Postgres while {@code meanwhile} runs. Its data stays. */

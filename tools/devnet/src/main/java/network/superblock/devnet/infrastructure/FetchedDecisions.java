@@ -10,6 +10,7 @@ import network.superblock.messages.codec.Decoding;
 import network.superblock.messages.codec.MessageCodec;
 import network.superblock.messages.envelope.EnvelopeHeader;
 import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.PreCommit;
 import network.superblock.protocol.message.vote.Decision;
 
 /** Finds the publisher's commit and abort decisions in the raw bytes of Kafka's network traffic. */
@@ -23,12 +24,16 @@ final class FetchedDecisions {
   /** Matches the Kafka headers that follow a decision record's value in a raw fetch response. */
   private static final Pattern AFTER_VALUE =
       Pattern.compile(
-          ".." + EnvelopeHeader.MESSAGE_TYPE.key() + "." + MessageType.DECIDED.wireName(),
+          "..%s.(%s|%s)"
+              .formatted(
+                  EnvelopeHeader.MESSAGE_TYPE.key(),
+                  MessageType.DECIDED.wireName(),
+                  MessageType.REQUEST_SEAL.wireName()),
           Pattern.DOTALL);
 
   private FetchedDecisions() {}
 
-  /** Returns true if a raw Kafka fetch response holds a commit, or an abort without a retry. */
+  /** Returns true if a raw Kafka fetch response holds a pre-commit or a final decision. */
   static boolean containsFinalDecision(byte[] fetched) {
     var text = new String(fetched, ISO_8859_1);
     return AFTER_VALUE
@@ -42,8 +47,13 @@ final class FetchedDecisions {
 
   private static boolean isFinal(Bytes value) {
     return MessageCodec.decode(value) instanceof Decoding.Decoded decoded
-        && decoded.message() instanceof Decided decided
-        && !decided.defersXts()
-        && !(decided.decision() instanceof Decision.Abort(var why, _) && why.mayRunAgain());
+        && switch (decoded.message()) {
+          case PreCommit _ -> true;
+          case Decided decided ->
+              !decided.defersXts()
+                  && !(decided.decision() instanceof Decision.Abort(var why, _)
+                      && why.mayRunAgain());
+          default -> false;
+        };
   }
 }

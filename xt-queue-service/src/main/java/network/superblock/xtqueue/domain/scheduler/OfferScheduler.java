@@ -157,7 +157,11 @@ public final class OfferScheduler {
   private void opened(SlotOpening opening) {
     slot = new OpenSlot(opening.slot(), new TreeSet<>(opening.heads().keySet()));
     window.byRank().forEach(PendingXt::offerEnded);
-    attempts.values().removeIf(stage -> stage instanceof Running);
+    var undecided = opening.ledger().undecided().keySet();
+    attempts
+        .values()
+        .removeIf(stage ->
+            stage instanceof Running(_, var start) && !undecided.contains(start.instance()));
     // A bundle that was offered to the publisher but did not start before its slot ended is offered
     // again in the new slot. Its timeout keeps running.
     attempts.replaceAll((_, stage) ->

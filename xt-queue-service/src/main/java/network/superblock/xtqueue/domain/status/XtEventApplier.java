@@ -212,10 +212,18 @@ public final class XtEventApplier {
    */
   private void decide(SlotRecord.Decided decided, Instant at) {
     for (var id : decided.xts()) {
+      // A pre-committed instance may be decided after its slot, whose end the xT has then missed.
+      var hasOutlastedOffer =
+          entries.containsKey(id)
+              && entry(id).status() instanceof XtStatus.Started
+              && entry(id).offeredIn().isEmpty();
       if (!decided.defersXts()) {
         entries.computeIfPresent(id, (_, entry) -> entry.notOffered());
       }
       apply(id, XtEvent.of(decided), at);
+      if (hasOutlastedOffer) {
+        apply(id, new XtEvent.SlotStarted(), at);
+      }
     }
   }
 

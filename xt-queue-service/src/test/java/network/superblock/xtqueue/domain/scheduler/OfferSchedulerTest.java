@@ -125,7 +125,7 @@ class OfferSchedulerTest {
     var heavy = scene.submit(GOOD, ASKING, 2_000_000, B);
     scene.prepared.add(heavy);
     var lowGas = scene.submit(GOOD, ASKING);
-    scene.policy = new LegPolicy(true, Wei.ZERO, 3, LegPolicy.Throttle.NONE);
+    scene.policy = new LegPolicy(true, Wei.ZERO, 3, LegPolicy.Throttle.NONE, false);
 
     var first = scene.offer();
     assertThat(first.bundle().ids()).containsExactly(lowGas);

@@ -108,6 +108,21 @@ class XtEventApplierTest {
     assertThat(transitions).last().isEqualTo("ROLLED_BACK");
   }
 
+  @Test
+  void aCancelledXtEndsIfItsBundleAbortsInALaterSlot() {
+    var cancelled = new XtLifecycle.XtConstraints(XT.chains(), NOW.plusSeconds(600), true);
+    entries.put(
+        XT.id(),
+        new XtEntry(1, XT.id(), cancelled, new XtStatus.Cancelling(0), Optional.of(SLOT), false));
+    var bundle = List.of(XT.id(), new XtId(AbiWord.of(1)));
+    var abort = Decision.abort(new Decision.AbortReason.LeaderChanged());
+
+    apply(List.of(started(), rollBackTo(SUPERBLOCK)));
+    apply(List.of(new SlotRecord.Decided(INSTANCE, bundle, abort)));
+
+    assertThat(status()).isEqualTo(new XtStatus.Cancelled());
+  }
+
   static Stream<List<ProtocolMessage>> ordersWithARewind() {
     var onL1 =
         new SuperblockStatus.Finalized(

@@ -1,6 +1,7 @@
 package network.superblock.protocol.message.settlement;
 
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,6 +27,7 @@ import network.superblock.protocol.message.vote.CommitProof;
  *     each mapped to its members that have reset their roots since the suspension
  * @param commits the signed commit votes of xTs that still await inclusion, for a sequencer that
  *     missed their decisions
+ * @param undecided the pre-committed instances that await their decision
  */
 public record Ledger(
     SuperblockNumber number,
@@ -37,7 +39,8 @@ public record Ledger(
     SortedMap<InstanceId, CommittedBundle> unsettled,
     RollBacks rollBacks,
     SortedMap<ChainPair, SortedSet<ChainId>> suspended,
-    SortedMap<InstanceId, CommitProof> commits) {
+    SortedMap<InstanceId, CommitProof> commits,
+    SortedMap<InstanceId, UndecidedInstance> undecided) {
 
   public Ledger {
     if (closed.isAfter(sealed)) {
@@ -47,9 +50,10 @@ public record Ledger(
     unsettled = Collections.unmodifiableSortedMap(new TreeMap<>(unsettled));
     suspended = Collections.unmodifiableSortedMap(new TreeMap<>(suspended));
     commits = Collections.unmodifiableSortedMap(new TreeMap<>(commits));
+    undecided = Collections.unmodifiableSortedMap(new TreeMap<>(undecided));
   }
 
-  /** Creates a settlement state with no rollbacks, suspended pairs or signed commit votes. */
+  /** Creates a settlement state with no rollbacks, suspended pairs or votes. */
   public Ledger(
       SuperblockNumber number,
       Hash32 hash,
@@ -68,7 +72,13 @@ public record Ledger(
         unsettled,
         RollBacks.NONE,
         Collections.emptySortedMap(),
+        Collections.emptySortedMap(),
         Collections.emptySortedMap());
+  }
+
+  /** Returns the pre-committed instance that involves the rollup. There is at most one. */
+  public Optional<UndecidedInstance> undecidedOn(ChainId chain) {
+    return undecided.values().stream().filter(it -> it.chains().contains(chain)).findFirst();
   }
 
   /** Returns the settlement state at genesis, before the first slot. */
