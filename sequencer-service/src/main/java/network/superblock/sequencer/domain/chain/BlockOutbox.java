@@ -360,7 +360,10 @@ public final class BlockOutbox {
     if (common.number().compareTo(accepted.number()) < 0) {
       accepted = common;
     }
-    awaitingVerdict.tailMap(common.number(), false).clear();
+    // If only the block store has gone back, it needs these again with the xTs that they give up.
+    var later = awaitingVerdict.tailMap(common.number(), false);
+    later.values().stream().filter(it -> !it.broken().isEmpty()).forEach(this::retainForRetry);
+    later.clear();
     flow = new Flow.Streaming();
     sent = common;
   }
