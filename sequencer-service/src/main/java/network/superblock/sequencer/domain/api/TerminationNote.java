@@ -8,8 +8,8 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.message.termination.PartnerStatement;
 
 /**
- * What a sequencer keeps on its disk so that no later process contradicts it towards the leader.
- * See docs/spec/termination.md, T8.
+ * A sequencer's record on disk, which keeps a later process from contradicting its pre-abort. See
+ * docs/spec/termination.md, T8.
  *
  * @param terms the latest terms in which a process with this disk has voted to commit
  * @param promise the partner's promise in the latest instance that such a process has pre-aborted.

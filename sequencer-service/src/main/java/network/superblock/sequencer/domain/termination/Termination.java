@@ -58,7 +58,7 @@ public final class Termination {
 
   private static final InstanceId NONE = new InstanceId(new Slot(0), new SequenceNumber(0));
 
-  /** What the rest of the sequencer knows about this process. */
+  /** This process's term, head and leadership, as the rest of the sequencer knows them. */
   public interface OwnProcess {
 
     Term term();

@@ -106,7 +106,7 @@ class TerminationIT {
         });
   }
 
-  /** What happens while both rollups reach nobody, and their pre-commit outlasts its slot. */
+  /** An event that occurs while both rollups are cut off and their pre-commit outlasts its slot. */
   enum Meanwhile {
     NOTHING,
     LEADER_CHANGES,

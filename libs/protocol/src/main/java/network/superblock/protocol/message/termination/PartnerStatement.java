@@ -8,7 +8,7 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.InstanceId;
 
 /**
- * What a sequencer signs for its partner about an instance. It covers all of the instance's votes.
+ * A sequencer's signed statement to its partner. It covers all of one instance's votes.
  *
  * @param bundle the hash of the instance's bundle
  * @param signature signs the {@link #statement}; empty until the statement is sent

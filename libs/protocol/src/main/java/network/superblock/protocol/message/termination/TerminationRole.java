@@ -2,7 +2,7 @@ package network.superblock.protocol.message.termination;
 
 import java.util.Collection;
 
-/** What a sequencer that votes to commit will do if the leader does not respond. */
+/** A sequencer's behaviour after a commit vote, if the leader does not respond. */
 public enum TerminationRole {
   /** It waits for the leader. */
   NONE,

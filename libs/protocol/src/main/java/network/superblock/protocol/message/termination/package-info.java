@@ -1,5 +1,5 @@
 /**
- * What the leader and the two sequencers sign so that an instance can end without the leader. See
+ * The signed statements that let two sequencers end an instance without the leader. See
  * docs/spec/termination.md.
  */
 package network.superblock.protocol.message.termination;
